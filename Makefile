@@ -12,7 +12,7 @@ INSTALL = @python=; \
 	for one in .venv/bin/python "$(PYTHON)" python3 python3.11 python3.12 python3.13 python3.14 python; do \
 		"$$one" -c 'import sys; sys.exit(sys.version_info < (3, 6))' 2>/dev/null && python=$$one && break; \
 	done; \
-	[ -n "$$python" ] || { echo "distviz needs Python 3.11 to 3.14, and there is none on the PATH." >&2; exit 1; }; \
+	[ -n "$$python" ] || { echo "distviz needs Python 3.11 to 3.14, and none was found on the PATH." >&2; exit 1; }; \
 	PYTHON="$(PYTHON)" "$$python" -I distviz/install.py
 
 # Compiled modules are kept, whatever the environment says: the next start is quicker.

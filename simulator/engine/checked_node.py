@@ -17,7 +17,7 @@ RESERVED = (*(name for name in Node.__slots__ if name not in ("__dict__", "state
 """Names that a custom node may read but not assign or declare."""
 
 RESERVED_NAME = N_("{name} is reserved by the engine: choose another name.")
-HIDDEN_METHOD = N_("The field {name} shadows a method of the same name that is in use: rename the field.")
+HIDDEN_METHOD = N_("The field {name} shadows a method with the same name: rename the field.")
 LIST = N_("{name} contains a list: use a tuple, and replace it instead of mutating it.")
 SET = N_("{name} contains a set: use a frozenset, and replace it instead of mutating it.")
 NOT_FINITE = N_("{name} contains {value}, which a trace cannot record: use None or a finite number.")

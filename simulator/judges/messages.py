@@ -8,12 +8,12 @@ from simulator.judges import service
 from simulator.judges.objective import Held, unless
 from simulator.judges.service import Service, less_than, more_than
 
-SERVED = N_("Load served: {share} % of {count} finished requests succeeded, {processed} of {messages} queued messages were processed, "
-            "and all queues are stable.")
-DEAD = N_("Load not served: {failed} of {messages} messages in {queue} ({share} %) were dead-lettered or lost; the limit is {most} %.")
-BACKLOG = N_("Load not served: {pending} of {messages} messages in {queue} have not been processed, and the backlog keeps growing.")
-OVERDUE = N_("Load not served: {missed} of {messages} messages in {queue} ({share} %) are overdue, dead-lettered or lost; the limit is "
-             "{most} %.")
+SERVED = N_("Load sustained: {share} % of {count} finished requests succeeded, {processed} of {messages} queued messages were "
+            "processed, and all queues are stable.")
+DEAD = N_("Load not sustained: {failed} of {messages} messages in {queue} ({share} %) were dead-lettered or lost; the limit is {most} %.")
+BACKLOG = N_("Load not sustained: {pending} of {messages} messages in {queue} have not been processed, and the backlog keeps growing.")
+OVERDUE = N_("Load not sustained: {missed} of {messages} messages in {queue} ({share} %) are overdue, dead-lettered or lost; the limit "
+             "is {most} %.")
 
 Queues = Mapping[str, Sequence[int]]
 """The fields of Messages by queue name. Each queue is checked separately, or a busy queue would hide one that loses everything."""

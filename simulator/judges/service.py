@@ -20,21 +20,22 @@ HANGING_AT_LEAST = 12
 the next slowest, so fewer than one healthy run in 2^12 has this many.
 """
 
-SERVED = N_("Load served: {share} % of {count} requests succeeded, and all queues are stable.")
-ALL = N_("Load served: all {count} requests succeeded, and all queues are stable.")
-TOO_SHORT = N_("Load served so far: {share} % of {count} requests succeeded. The run is too short to determine whether the queues are "
-               "stable.")
-IN_FLIGHT = N_("Load served: {count} requests succeeded, none failed, and all queues are stable. Still in flight at the end: {unfinished}.")
-SERVED_IN_FLIGHT = N_("Load served: {share} % of {count} finished requests succeeded, and all queues are stable. Still in flight at the "
-                      "end: {unfinished}.")
-TOO_SHORT_IN_FLIGHT = N_("Load served so far: {share} % of {count} finished requests succeeded. Still in flight at the end: "
+SERVED = N_("Load sustained: {share} % of {count} requests succeeded, and all queues are stable.")
+ALL = N_("Load sustained: all {count} requests succeeded, and all queues are stable.")
+TOO_SHORT = N_("Load sustained so far: {share} % of {count} requests succeeded. The run is too short to determine whether the queues "
+               "are stable.")
+IN_FLIGHT = N_("Load sustained: {count} requests succeeded, none failed, and all queues are stable. Still in flight at the end: "
+               "{unfinished}.")
+SERVED_IN_FLIGHT = N_("Load sustained: {share} % of {count} finished requests succeeded, and all queues are stable. Still in flight at "
+                      "the end: {unfinished}.")
+TOO_SHORT_IN_FLIGHT = N_("Load sustained so far: {share} % of {count} finished requests succeeded. Still in flight at the end: "
                          "{unfinished}. The run is too short to determine whether the queues are stable.")
 NOTHING = N_("Nothing was measured: no legitimate request was sent after the warm-up.")
-NOBODY = N_("Load not served: no request succeeded. Unsuccessful requests: {count}.")
-FAILED = N_("Load not served: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
-GROWS = N_("Load not served: a queue keeps growing.")
-HANGING = N_("Load not served: {hanging} of {users} users are stuck waiting for a response and have stopped sending requests.")
-STORED = N_("Load not served: a queue keeps growing, so queueing delay keeps rising.")
+NOBODY = N_("Load not sustained: no request succeeded. Unsuccessful requests: {count}.")
+FAILED = N_("Load not sustained: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
+GROWS = N_("Load not sustained: a queue keeps growing.")
+HANGING = N_("Load not sustained: {hanging} of {users} users are stuck waiting for a response and have stopped sending requests.")
+STORED = N_("Load not sustained: a queue keeps growing, so queueing delay keeps rising.")
 STORED_NOTHING = N_("No load: no requests were sent.")
 """Templates that stored summaries may contain."""
 

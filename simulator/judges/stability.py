@@ -42,7 +42,7 @@ MEAN_REFLECTED = sqrt(2.0 / pi)  # mean of |Z|, Z standard normal
 
 STABLE = N_("All queues are stable.")
 TOO_SHORT = N_("The run is too short to determine whether the queues are stable.")
-STORED = (N_("Load served: all queues are stable."), N_("The run is too short to determine whether the load can be served."))
+STORED = (N_("Load sustained: all queues are stable."), N_("The run is too short to determine whether the load can be sustained."))
 """What runs were told before: their summaries hold these texts."""
 OVERLOAD = N_("Unstable: the offered load exceeds the servers' capacity, so the queues grow for as long as the load lasts.")
 ONE_SERVER = N_("Unstable: {server} is overloaded, so its queue grows for as long as the load lasts.")

@@ -62,7 +62,7 @@ class UniformDelay(Option, title=N_("Uniform")):
 
 
 class ExponentialDelay(Option, title=N_("Exponential")):
-    __doc__ = N_("Shifted exponential: a fixed minimum plus an exponential tail, so an occasional message is slow.")
+    __doc__ = N_("Shifted exponential: a fixed minimum plus an exponential tail, so some messages take much longer.")
 
     law: Literal["exponential"] = "exponential"
     minimum_ms: float = quantity(0.5, N_("Minimum"), "ms", ge=0, le=86_400_000)
@@ -137,8 +137,8 @@ class NemesisOptions(Option, title=N_("Nemesis")):
     until_share: float = quantity(0.8, N_("Until"), ge=0, le=1, about=N_(
         "After this fraction of the run, all faults are repaired and no new ones are injected."))
     spare: Literal["nobody", "majority"] = quantity(
-        "majority", N_("Protected nodes"), labels={"nobody": N_("none"), "majority": N_("a majority of each role")},
-        about=N_("Whether the nemesis leaves a majority untouched in each role that has three or more nodes."))
+        "majority", N_("Protected nodes"), labels={"nobody": N_("none"), "majority": N_("a majority of the nodes in each role")},
+        about=N_("Whether the nemesis leaves a majority of nodes fault-free in each role that has three or more nodes."))
 
 
 class ActorConfig(Option):

@@ -108,7 +108,7 @@ def written_out(payload: bytes) -> bytes:
         made.append(compressor.compress(piece))
         size += len(piece)
         if size > WRITTEN_OUT_AT_MOST:
-            raise Mistake("v", N_("This segment is too long for version 1: request version 2."), status=413)
+            raise Mistake("v", N_("This segment is too long for format version 1: request version 2."), status=413)
     return b"".join([*made, compressor.flush()])
 
 

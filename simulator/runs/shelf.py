@@ -105,7 +105,7 @@ def delete(thing: Scenario | Recording | Run | Comparison | Hunt | Experiment, w
     if isinstance(thing, Scenario) and thing.builtin:
         raise Mistake("key", N_("A built-in scenario cannot be deleted."), status=409)
     if isinstance(thing, Run) and thing.comparison_id:
-        raise Mistake("run", N_("This run is a lane in a comparison. Delete the comparison instead."), status=409)
+        raise Mistake("run", N_("This run is part of a comparison. Delete the comparison instead."), status=409)
     if isinstance(thing, Run | Comparison) and _lanes(thing).filter(state__in=UNFINISHED).exists():
         raise Mistake("run", N_("This is still being computed: cancel it first."), status=409)
     if isinstance(thing, Hunt) and thing.unfinished:

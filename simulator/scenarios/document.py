@@ -129,7 +129,7 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
     if document.warm_up_ns >= document.duration_ns:
         raise Mistake("warm_up_s", N_("warm_up_s must be shorter than duration_s."))
     if document.objective is not None and document.facts.kernel != "traffic" and document.facts.replicate is None:
-        raise Mistake("objective", Phrase(N_("objective must be omitted: {system} serves no load that can be measured against an SLO."), system=document.system))
+        raise Mistake("objective", Phrase(N_("objective must be omitted: {system} has no request load to measure against an SLO."), system=document.system))
     made = _configured(document, document.config)
     if made.config != document.config:  # validators skip defaults, which may contradict what was given: a minimum above the default maximum
         checked(document.facts.config, made.config, "config")

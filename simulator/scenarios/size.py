@@ -13,8 +13,8 @@ MAX_EVENTS = 100_000_000
 """The same of a system whose protocol really runs: an event there costs about forty times as much."""
 
 SENTENCES = {
-    "traffic": N_("The scenario needs about {count:,} requests, but the limit is {most:,}. Reduce the rate or duration_s."),
-    "actors": N_("The scenario needs about {count:,} events, but the limit is {most:,}. Reduce the load or duration_s."),
+    "traffic": N_("The scenario needs about {count:,} requests, but the simulator's hard limit is {most:,}. Reduce the rate or duration_s."),
+    "actors": N_("The scenario needs about {count:,} events, but the simulator's hard limit is {most:,}. Reduce the load or duration_s."),
 }
 
 

@@ -56,7 +56,8 @@ def file_of(system: str) -> Path | None:
 
 def unknown(system: str) -> Phrase:
     """The message for a system whose file is broken or whose folder is not loaded."""
-    sentence = N_("The system {system} is not available. If it is a custom system, fix its file or start distviz with its folder.")
+    sentence = N_("The system {system} is not available. If it is a custom system, fix its source file or pass its folder when starting "
+                  "distviz.")
     return Phrase(sentence, system=system)
 
 
@@ -73,4 +74,4 @@ def _file(current: folder.Folder, name: str) -> dict[str, str]:
         about = _("A load-balancing strategy, listed in the menus under {family}.").format(family=_(strategy.family))
         return {"file": file, "title": _(strategy.title), "about": about, "kernel": "traffic", "run": "",
                 "url": reverse("system", args=["load_balancer"])}
-    return {"file": file, "title": file, "about": _("It registers neither a system nor a strategy."), "kernel": "", "run": "", "url": ""}
+    return {"file": file, "title": file, "about": _("This file registers neither a system nor a strategy."), "kernel": "", "run": "", "url": ""}

@@ -100,7 +100,7 @@ def opens_the_worst_cell(page: Page, said: dict) -> None:
     worst = max(said["cells"], key=lambda cell: cell["worst"]["in_system"])
     *row, column = worst["at"]
     page.get_by_role("grid", name="All cells").get_by_role("row").nth(1 + sum(row)).get_by_role("button").nth(column).click()
-    page.get_by_role("button", name="Open the worst moment on the stage").click()
+    page.get_by_role("button", name="Open this run at its worst point").click()
     page.wait_for_url(re.compile(r"/runs/[0-9a-f-]{36}/\?t="))
     run = page.request.get(f"/api{re.sub(r'[?].*', '', page.url.removeprefix(page.stack.url))}").json()
     assert run["seed"] == worst["worst"]["seed"]

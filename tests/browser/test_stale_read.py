@@ -63,10 +63,10 @@ def test_a_flag_is_a_link_that_opens_the_witness_and_arrows_lead_from_one_to_the
 
 
 def test_staleness_against_time_stands_beside_what_theory_says(page):
-    id = run_scenario(page, "Probabilistically bounded staleness: how eventual?")
+    id = run_scenario(page, "Probabilistically bounded staleness (PBS)")
     told = wait_until_done(page, f"/api/runs/{id}/")["summary"]["staleness"]
     page.get_by_role("tab", name="Charts").click()
-    chart = page.get_by_role("tabpanel", name="Charts").get_by_role("slider", name="Stale reads by age")
+    chart = page.get_by_role("tabpanel", name="Charts").get_by_role("slider", name="Stale reads by time since write")
     chart.press("ArrowRight")
     first = told["bins"][0]
     expect(chart).to_have_attribute("aria-valuetext", re.compile(rf": {first['missed']} of {first['reads']} reads were stale, .*; theory predicts "))

@@ -30,7 +30,7 @@ def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opene
     page.get_by_text("Results by seed").click()
     expect(page.get_by_role("region", name="Results by seed").get_by_role("row")).to_have_count(5)
     assert not OF_LOAD.search(page.get_by_role("main").inner_text())
-    page.get_by_role("button", name="Open the worst seed on the stage").click()
+    page.get_by_role("button", name="Open the run with the worst result").click()
     page.wait_for_url(re.compile("/runs/[0-9a-f-]{36}/"))
     run = page.request.get(f"/api{page.url.removeprefix(page.stack.url).partition('?')[0]}").json()
     assert run["seed"] == said["cells"][-1]["worst"]["seed"]

@@ -32,7 +32,7 @@ def cell(number: int, at: list[int], load: float, strength: float, done: int = S
         "number": number, "at": at, "servers": servers, "stamp": number + 1, "done": done, "seeds": SEEDS, "stable": stable,
         "unstable": 0 if stable or not done else SEEDS, "requests": COUNTED * done, "warm_up_s": 4.2 if done else None,
         "stability": None if stable or not done else "Unstable: the queues grew with every seed.",
-        "served": stable, "service": None if not done else "The load is served." if stable else "Load not served: a queue keeps growing.", "objective": None,
+        "served": stable, "service": None if not done else "The load is served." if stable else "Load not sustained: a queue keeps growing.", "objective": None,
         "worst": {"seed": 3, "at_ns": 12_345_000_000, "in_system": 61} if done else None,
         **(measures if done else dict.fromkeys(measures)),
     }

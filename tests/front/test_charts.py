@@ -105,7 +105,7 @@ def test_a_growing_run_keeps_its_plots(charts):
 def test_the_results_name_every_number(charts):
     page = charts()
     results = page.get_by_role("region", name="Results")
-    expect(results).to_contain_text("Load served: all queues are stable.")
+    expect(results).to_contain_text("Load sustained: all queues are stable.")
     for text in ("19,366", "41.4 ms", "62.2 ms", "71.2 %", "0.999", "0123456789abcdef"):
         expect(results.get_by_text(text).first).to_be_visible()
     expect(results.get_by_role("link", name="requests (CSV)")).to_have_attribute("href", "/api/runs/00000000-0000-0000-0000-000000000000/requests.csv")

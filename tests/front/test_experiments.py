@@ -286,7 +286,7 @@ def test_a_cell_shows_its_seeds_its_tail_and_opens_at_its_worst_moment(shown):
     expect(tails.locator("svg[role=img] path")).to_have_count(4)
     tails.get_by_role("button", name="Add the selected cell").click()
     expect(tails.locator("svg[role=img] path")).to_have_count(5)
-    cell.get_by_role("button", name="Open the worst moment on the stage").click()
+    cell.get_by_role("button", name="Open this run at its worst point").click()
     page.wait_for_url("**/runs/1/?t=12.345000000")
     assert asked[-1] == ("POST", f"{URL}cells/9/run/", {})
 

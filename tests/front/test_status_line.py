@@ -114,7 +114,7 @@ def test_segments_that_have_not_arrived_are_not_taken_for_an_outage(page, site):
 def test_the_worst_lane_leads_a_comparison(page, site):
     load(page, site, recorded(scenario("raft", 4, {"servers": 3})), recorded(CASES["no quorum"][0]))
     before, after = lines(page, [9 * S // 10, 3 * S])
-    assert before["tone"] == BLUE and before["words"].startswith("All lanes are healthy.")
+    assert before["tone"] == BLUE and before["words"].startswith("All runs are healthy.")
     assert after["tone"] == RED and after["words"].startswith("Outage in “B”: no quorum")
     assert re.fullmatch(r"Healthy in “A”\. Successful operations so far: \d+ in “A”, \d+ in “B”\.", after["more"])
 

@@ -114,8 +114,8 @@ def test_what_is_somebodys_own_is_tidy(copy):
 
 @pytest.mark.parametrize(("command", "name", "word"), [
     ("new-system", "raft", "already"), ("new-system", "two-phase-commit", "already"),
-    ("new-system", "two words", "cannot be the name of a module"), ("new-system", "class", "word of Python"),
-    ("new-strategy", "round-robin", "already"), ("new-strategy", "1st", "cannot be the name of a module")])
+    ("new-system", "two words", "is not a valid module name"), ("new-system", "class", "Python keyword"),
+    ("new-strategy", "round-robin", "already"), ("new-strategy", "1st", "is not a valid module name")])
 def test_a_name_that_will_not_do_is_refused_in_a_sentence(command, name, word):
     with pytest.raises(CommandError, match=rf"^[^\n]*{word}[^\n]*\.$"):
         call_command(command, name)

@@ -112,4 +112,4 @@ def _jmeter(pieces: Iterator[str]) -> Iterator[str]:
 
 
 def _no_entities(*_declaration: object) -> None:
-    raise Mistake("file", N_("The XML declares entities, which JMeter result files never do."))
+    raise Mistake("file", N_("The XML contains entity declarations, which are not expected in a JMeter result file."))

@@ -147,7 +147,7 @@ def _inflated(raw: Iterator[bytes], limits: Limits) -> Iterator[bytes]:
             chunk = member.unused_data if member.eof else member.unconsumed_tail
             made += len(text)
             if made > _RATIO_FROM and made > read * limits.max_ratio:
-                raise _too_large(N_("The .gz file expands more than {most:,}-fold, which is too much for a request log."), limits.max_ratio)
+                raise _too_large(N_("The .gz file has a compression ratio above {most:,}:1, which is too high for a request log."), limits.max_ratio)
             if text:
                 yield text
     if not member.eof:

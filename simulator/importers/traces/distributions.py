@@ -17,7 +17,7 @@ _MAX_STAGES, _MAX_SCV = 50, 10_000.0
 def option_ms(time_ms: float) -> float:
     """A measured time as the option of a distribution. Raises Mistake if it is too long."""
     if time_ms > _LONGEST_MS:
-        raise Mistake("file", N_("A step in the traces averages more than the limit of one hour. Remove those spans."))
+        raise Mistake("file", N_("A step in the traces has a mean duration above the one-hour limit. Remove its spans."))
     return rounded(time_ms)
 
 

@@ -51,11 +51,11 @@ VIOLATIONS = {
               "the next."),
     "nonmonotonic-poll": N_("{partition}: {client} read offset {first} and then {second}."),
     "poll-skip": N_("{partition}: {client} read offset {first} and then {second}, skipping {between}."),
-    "nonmonotonic-send": N_("{partition}: record {one} was sent before {other} but appears after it (offset {second}, after {first})."),
+    "nonmonotonic-send": N_("{partition}: record {one} was sent before {other} but appears after it (at offset {second}, versus {first})."),
 }
 OVERWRITTEN = N_("{partition}: record {record} was acknowledged at offset {offset} and never read: {client} read record {other} there.")
-TORN = N_("{partition}: torn transaction. Its record {other} was read, so it committed, but its record {record} was never read, "
-          "although {client} read offset {last}.")
+TORN = N_("{partition}: torn transaction. Record {other} was read, so the transaction committed, but record {record} from the same "
+          "transaction was never read, although {client} read offset {last}.")
 OVERTAKEN = N_("{partition}: record {record} was acknowledged and never read, but {client} read record {other}, which was sent after it.")
 COLLIDED = N_("{partition}: records {record} and {other} were both acknowledged at offset {offset} and never read, so one of them is lost.")
 UNREAD = N_("Undecided: no completed poll returned a record.")

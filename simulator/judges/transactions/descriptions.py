@@ -16,7 +16,7 @@ MEANINGS = {
     "G0": N_("The write dependencies of these transactions form a cycle, so none of them can come first."),
     "G1c": N_("Each of these transactions read or overwrote another's write, forming a cycle, so none can have committed first."),
     "lost-update": N_("These transactions read the same version of a key and then both updated it, so one update ignores the other."),
-    "G-single-item": N_("One of these transactions missed another's write, although its dependencies place it after that transaction."),
+    "G-single-item": N_("One of these transactions missed another's write, although other dependencies order it after the writer."),
     "G-nonadjacent-item": N_("At least two of these transactions each missed another's write, and their dependencies form a cycle."),
     "G2-item": N_("At least two consecutive transactions in this cycle each missed a write by the next, so no serial order exists."),
     "G0-realtime": N_("These writes took effect in an order that contradicts their real-time order."),
@@ -28,7 +28,7 @@ MEANINGS = {
         "At least two consecutive transactions in this cycle each missed a write by the next, and no serial order respects real time."),
 }
 REAL_TIME_SKEW = N_(
-    "One of these transactions missed another's write, although its dependencies and real-time order place it after that transaction.")
+    "One of these transactions missed another's write, although other dependencies and real time order it after the writer.")
 """For G-single-item-realtime if the write was not known to be committed when the reader began, so that the read is not stale."""
 
 
@@ -82,8 +82,8 @@ def link(observed: Observed, edge: Edge, inferred: bool = False) -> Link:
                       "order is impossible too.")
         return Link(source, target, kind, key, template, values, True)
     if before not in observed.versions[key].shown:
-        template = N_("{one} read {key} without seeing {value} (written by {other}) and then wrote {old}, which must come first unless "
-                      "an update was lost.")
+        template = N_("{one} read {key} without seeing {value} (written by {other}) and then wrote {old}. That write must come first, "
+                      "or an update was lost.")
         return Link(source, target, kind, key, template, values)
     return Link(source, target, kind, key, N_("In {key}, {value} (written by {other}) follows {old} (written by {one})."), values)
 

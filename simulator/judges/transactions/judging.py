@@ -182,7 +182,8 @@ class _Checker:
             return Verdict(model, UNKNOWN, template, {"key": key, "value": str(value)}, steps=self.taken)
         if self.observed.unseen and model in (READ_COMMITTED, REPEATABLE_READ):
             index, key = self.observed.unseen[0]
-            template = N_("Definitions of this level differ on whether this is allowed: {who} did not see its own write to {key}.")
+            template = N_("{who} did not see its own write to {key}. Definitions of this isolation level disagree on whether that is "
+                          "allowed.")
             return Verdict(model, UNKNOWN, template, {"who": self.observed.name_of(index), "key": key}, steps=self.taken)
         return None
 

@@ -115,7 +115,7 @@ def _before_read(observed: Observed, index: int, name: str, value: Name) -> list
 
 
 def _note_future(observed: Observed, key: Key, reader: int, value: Name) -> None:
-    template = N_("{reader} read {value} from {key}, a value that it only wrote later.")
+    template = N_("{reader} read {value} from {key} before writing that value itself.")
     observed.note("future-read", template, _values(observed, key, reader, value), (reader,))
 
 

@@ -69,7 +69,7 @@ class RecordedArrivals(Option, title=N_("Recorded")):
         "all", N_("Time range"), about=N_("Replay the whole recording, or only its busiest hour."),
         labels={"all": N_("Whole recording"), "peak_hour": N_("Peak hour")})
     growth: float = quantity(1.0, N_("Traffic multiplier"), ge=0.01, le=100, about=N_(
-        "1.5 adds 50 % more requests, taken from a similar, resampled day."))
+        "1.5 adds 50 % more requests, resampled from the recording."))
     repeated: bool = quantity(False, N_("Loop"), about=N_("Restarts the recording when it ends, like a repeating daily cycle."))
     resampled: bool = quantity(False, N_("Resample the day"), about=N_(
         "Each seed builds a different day from blocks of the recording. Experiments always do this, regardless of this setting."))

@@ -63,7 +63,7 @@ def submit(assignment: Assignment, challenge: Challenge, run: Run, who: Who, nam
     if not who.made(run):
         raise Forbidden(N_("You can only submit your own runs. Apply an action to this run to create a branch that you own."))
     if run.comparison_id is not None:
-        raise Mistake("run", N_("A comparison lane cannot be submitted."))
+        raise Mistake("run", N_("A run that is part of a comparison cannot be submitted."))
     if not assignment.challenges.filter(pk=challenge.pk).exists():
         raise Mistake("challenge", N_("This challenge is not part of the assignment."))
     name = name_of(who, name)

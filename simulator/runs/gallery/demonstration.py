@@ -45,7 +45,7 @@ def start(who: Who, at_ns: int = 0, server: str = "") -> Comparison:
     """Create the demonstration as a comparison owned by `who`. With `server`, branch it by crashing that server at `at_ns`."""
     scenario = Scenario.objects.filter(key=home().demonstration.scenario, builtin=True).first()
     if scenario is None:
-        raise Mistake("scenario", N_("There is no such scenario."), status=404)
+        raise Mistake("scenario", N_("Scenario not found."), status=404)
     suggested = parse(scenario.document).lanes(get_language() or "en")
     lanes = [suggested[place] for place in home().demonstration.lanes]
     comparison = service.create_comparison(scenario.document, lanes, who, scenario)

@@ -123,7 +123,7 @@ def verdicts(run: Run) -> dict:
     if facts.unjudged:
         raise Mistake("run", facts.unjudged, status=409)
     if facts.kernel != "actors":
-        raise Mistake("run", N_("This run has no client history: it records requests, not operations."), status=409)
+        raise Mistake("run", N_("This run has no client history: it records requests, not read and write operations."), status=409)
     if run.state != State.DONE:
         raise Mistake("run", N_("The history can be checked once the run has finished."), status=409)
     return web_jobs.shared(_kept, run.pk, _verdicts, run.pk)

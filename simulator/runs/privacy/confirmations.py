@@ -32,8 +32,8 @@ def deletion_warning(item: Owned, who: Who) -> Phrase | None:
     if isinstance(item, Recording):
         names = _named(_replaying(item), who)
         if names:
-            return Phrase(N_("This recording is used by: {names}. They will be kept, but can no longer be branched, explained or fully "
-                             "exported."), names=names)
+            return Phrase(N_("This recording is used by: {names}. These items will be kept, but branching, event explanations and full "
+                             "exports will no longer be available for them."), names=names)
     return None
 
 
@@ -47,8 +47,8 @@ def account_deletion_warnings(user: AbstractBaseUser, who: Who) -> list[Phrase]:
     return [
         *(Phrase(N_("{things}: {count}"), things=capfirst(items), count=count) for items, count in counts.items() if count),
         *([Phrase(N_("Branches created by other users: {count}. They will be kept."), count=branches)] if branches else []),
-        *([Phrase(N_("Other users' work uses this account's recordings: {names}. It will be kept, but can no longer be branched, "
-                     "explained or fully exported."), names=names)] if names else [])]
+        *([Phrase(N_("Items owned by other users depend on this account's recordings: {names}. These items will be kept, but branching, "
+                     "event explanations and full exports will no longer be available for them."), names=names)] if names else [])]
 
 
 def of_sharing(item: Owned, visibility: str) -> Phrase | None:

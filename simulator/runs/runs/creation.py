@@ -119,7 +119,7 @@ def checked_journal(document: ScenarioDocument, journal: Iterable[dict]) -> list
 def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Comparison | None = None) -> Run:
     needs_create(who)
     if not can_see(who, parent):
-        raise Mistake("run", N_("There is no such run."), status=404)
+        raise Mistake("run", N_("Run not found."), status=404)
     document = parse(parent.document)
     raw = checked(ScheduledAction, {**action, "at_ns": at_ns}, "action").model_dump()
     others = [*parent.document["actions"], *parent.journal]

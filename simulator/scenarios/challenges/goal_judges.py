@@ -162,7 +162,7 @@ def _describe_metric(goal: MeasureGoal, system: System) -> Phrase:
 def _check_metric(goal: MeasureGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     row = metrics_of(evidence.document.facts, evidence.results).get(goal.measure)
     if row is None or row["after"] is None:
-        return False, Phrase(N_("This metric is not available for this run: latency is undefined when the system cannot serve the load."))
+        return False, Phrase(N_("This metric is not available for this run: latency is undefined when the system cannot sustain the load."))
     value = row["after"]
     within = (goal.at_most is None or value <= goal.at_most) and (goal.at_least is None or value >= goal.at_least)
     return within, Phrase(N_("{title}: {value}"), title=Phrase(row["title"]), value=figure(value, row["unit"]))
@@ -218,5 +218,5 @@ def _check_bug(_goal: BugGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     if not evidence.answer:
         return False, Phrase(N_("You have not identified the missing rule yet."))
     if evidence.answer != evidence.document.config.get("faulty"):
-        return False, Phrase(N_("That is not the missing rule. Click “Why?” at the invariant violation."))
+        return False, Phrase(N_("That is not the missing rule. Click “Why?” next to the invariant violation."))
     return True, Phrase(N_("You found it: {rule}"), rule=Phrase(evidence.document.facts.twins[evidence.answer]))

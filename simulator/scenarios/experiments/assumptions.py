@@ -13,8 +13,8 @@ SEEDS_ALIKE = N_("For each seed, all cells get the same arrivals and service tim
 INTERVALS = N_("Intervals are 95 % confidence intervals (Student's t) over independent seeds.")
 ANOTHER_DAY = N_("Each seed resamples a day from blocks of the recording, keeping each block near its time of day. The number of blocks "
                  "is twice the cube root of the request count. Daily volume varies by up to 10 % in either direction.")
-TOMORROW = N_("The intervals cover 95 % of such days (Student's t). More seeds barely narrow them, because only one day was recorded. "
-              "Results for a weekday do not apply to a Sunday.")
+TOMORROW = N_("The intervals cover 95 % of the resampled days (Student's t). More seeds barely narrow them, because only one day was "
+              "recorded. Results for a weekday do not apply to a Sunday.")
 SAME_DAY = N_("Every seed replays the recording unchanged, so the intervals do not apply to other days.")
 PERCENTILES = N_("Percentiles are computed from the pooled requests of all seeds and are accurate to 0.2 %. Their intervals come from "
                  "the per-seed percentiles.")
@@ -34,9 +34,9 @@ PAIRED = N_("Differences are paired by seed. Significance is tested at the 5 % l
 LEADERS_ONLY = N_("There are too many values to compare every pair, so each value is compared only with the values that have the best "
                   "means.")
 KNEE = N_("The knee is the tested load that maximises throughput / mean latency (Kleinrock's power).")
-SERVED = N_("A load counts as served if all queues are stable and at most {most} % of requests fail.")
-LARGEST = N_("The highest load served is the last tested load before the first one that is not served.")
-MONOTONE = N_("Adding servers is assumed never to hurt, so a binary search tests only some server counts.")
+SERVED = N_("A load counts as sustained if all queues are stable and at most {most} % of requests fail.")
+LARGEST = N_("The highest sustained load is the last tested load before the first one that is not sustained.")
+MONOTONE = N_("Adding servers is assumed never to make results worse, so a binary search tests only some server counts.")
 MORE_LOAD = N_("A higher load is assumed never to improve results, so a binary search tests only some loads.")
 SHARE = N_("A request is on time if it succeeds within the latency threshold. Failed requests and all requests of an unstable seed "
            "count as late.")
@@ -44,16 +44,16 @@ LOOKS = N_("Each server count is tested after every {look} seeds, up to {most} t
            "overall). A count that is still undecided after all seeds is treated as insufficient.")
 LOADS_LOOKED = N_("Each load is tested after every {look} seeds, up to {most} times, at {confidence} % confidence per test (95 % "
                   "overall). A load that is still undecided after all seeds is treated as too high.")
-ONE_LOST = N_("One of these servers is down throughout: it crashes at the start, and at least {share} % of each run is discarded as "
-              "warm-up.")
-LOST = N_("{lost} of these servers are down throughout: they crash at the start, and at least {share} % of each run is discarded as "
-          "warm-up.")
+ONE_LOST = N_("One of these servers is down for the whole run: it crashes at the start, and at least {share} % of each run is discarded "
+              "as warm-up.")
+LOST = N_("{lost} of these servers are down for the whole run: they crash at the start, and at least {share} % of each run is discarded "
+          "as warm-up.")
 SEEDS_SAME = N_("All cells use the same seeds. Each replication is a complete run, and its metrics are taken at the end.")
 NO_VALUE = N_("Means include only seeds that produced a value. A configuration with a missing value in any seed is not ranked on that "
               "metric.")
 PROMISES = N_("All invariants are checked in every replication. Replications with a violation are counted and remain in the means.")
-AMONG_BEST = N_("Configurations are ranked by their means. The best group ends before the first configuration that is significantly "
-                "worse than another.")
+AMONG_BEST = N_("Configurations are ranked by their means. Those ranked above the first one that is significantly worse than another "
+                "count as the best.")
 
 
 def metric_assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:

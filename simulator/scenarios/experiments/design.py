@@ -64,7 +64,7 @@ class MetricDesign:
     def warm_up_s(self, document: ScenarioDocument, sizing: bool, requested_s: float | None) -> float | None:
         """Always 0, because the metrics cover whole runs. They define no SLO either, so a sizing is rejected."""
         if sizing:
-            sentence = N_('kind must be "grid": {system} does not serve a load, so sizing does not apply.')
+            sentence = N_('kind must be "grid": {system} has no request load, so sizing does not apply.')
             raise Mistake("kind", Phrase(sentence, system=document.system))
         if requested_s:
             sentence = N_("warm_up_s must be omitted: the metrics of {system} cover whole runs.")

@@ -18,10 +18,10 @@ THEN, AND = N_("{this} {that}"), N_("{this}, {that}")
 
 LOADS = {
     False: {
-        "none": N_("Even the lowest load tested, {lowest}, is not served."),
-        "all": N_("All tested loads are served, up to {highest}."),
-        "same": N_("The highest load served is {load}."),
-        "differ": N_("The highest load served is {most} with {best}; with {worst} it is {least}."),
+        "none": N_("Even the lowest load tested, {lowest}, is not sustained."),
+        "all": N_("All tested loads are sustained, up to {highest}."),
+        "same": N_("The highest sustained load is {load}."),
+        "differ": N_("The highest sustained load is {most} with {best}; with {worst} it is {least}."),
     },
     True: {
         "none": N_("The SLO is missed even at the lowest load tested, {lowest}."),
@@ -35,10 +35,10 @@ LOADS = {
 BELOW = N_("below {lowest}, the lowest load tested")
 OR_MORE = N_("{load} or more")
 
-NONE_SERVES = N_("No configuration can serve this load.")
-LOWEST_ERROR_RATE = N_("No configuration can serve this load. {name} has the lowest error rate, {share} %.")
-ONLY = N_("Only {name} can serve this load ({measure}: {best}).")
-NOT_WITH = N_("This load cannot be served with {names}.")
+NONE_SERVES = N_("No configuration can sustain this load.")
+LOWEST_ERROR_RATE = N_("No configuration can sustain this load. {name} has the lowest error rate, {share} %.")
+ONLY = N_("Only {name} can sustain this load ({measure}: {best}).")
+NOT_WITH = N_("This load cannot be sustained with {names}.")
 LEADS = N_("{name} has the lowest {measure} ({best}), significantly below all others; {last} has the highest ({worst}).")
 TIED = N_("{names} tie for the lowest {measure} ({best} to {level}, no significant difference); {last} has the highest ({worst}).")
 NO_DIFFERENCE = N_("No significant difference in {measure}: {best} with {name}, {worst} with {last}.")
@@ -57,7 +57,7 @@ def headline(document: ScenarioDocument, plan: Plan, answer: LatencyAnswer, cell
         points = answer["points"]
         sentences += _one_point(points[0], cells, measure, name) if len(points) == 1 else [_many_points(points, measure, name)]
     if not sentences:
-        sentences.append(Phrase(N_("The load is served in {served} of {count} cells."), served=answer["served"], count=len(cells)))
+        sentences.append(Phrase(N_("The load is sustained in {served} of {count} cells."), served=answer["served"], count=len(cells)))
     return joined(sentences)
 
 

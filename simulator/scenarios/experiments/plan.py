@@ -66,7 +66,7 @@ class Wanted(Part):
 def planned(document: ScenarioDocument, raw: dict) -> dict:
     """The plan of what `raw` asks for; Mistake names the first field that is wrong."""
     if not document.facts.has_experiments:
-        sentence = N_("system must either serve a load or define experiment metrics; {system} does neither.")
+        sentence = N_("system must either take a request load or define experiment metrics; {system} does neither.")
         raise Mistake("system", Phrase(sentence, system=document.system))
     wanted = checked(Wanted, loaded(raw))
     wanted = wanted.model_copy(update={"warm_up_s": design_of(document).warm_up_s(document, wanted.kind == "sizing", wanted.warm_up_s)})

@@ -21,8 +21,8 @@ LOOK = 5
 PILOT = -1
 """Stands for the pilot among the numbers of seeds."""
 
-ONE_LOST = N_("One of them is down throughout.")
-LOST = N_("{lost} of them are down throughout.")
+ONE_LOST = N_("One of them is down for the whole run.")
+LOST = N_("{lost} of them are down for the whole run.")
 
 
 def looks(seeds: int) -> list[int]:

@@ -118,7 +118,7 @@ def hunted(document: ScenarioDocument, overrides: dict | None = None) -> Scenari
     a Run. Mistake where the system has no promises that could be broken.
     """
     if document.facts.kernel != "actors":
-        sentence = N_("system must have invariants to check: {system} has none.")
+        sentence = N_("system: {system} has no invariants to check.")
         raise Mistake("system", Phrase(sentence, system=document.system))
     made = with_config(document, overrides or {})
     if made.config["nemesis"]["rate_per_s"] or "rate_per_s" in (overrides or {}).get("nemesis", {}):

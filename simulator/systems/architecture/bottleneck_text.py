@@ -21,17 +21,17 @@ BUSIEST_INSTANCE = N_("No component is saturated. {part} would saturate first: i
 FULLY_USED = N_("{part} is the bottleneck at {share} % utilisation, although almost no requests are queued for it.")
 SATURATED = N_("{part} is saturated.")
 QUEUED_THERE = N_("{part} is saturated; {count} requests are queued there.")
-QUEUED_FOR_THREADS = N_("{part} is saturated; {count} requests are queued at {where}, whose threads are blocked on it.")
-QUEUED_UPSTREAM = N_("{part} is saturated; {count} requests are queued at {where}, which is waiting on it.")
+QUEUED_FOR_THREADS = N_("{part} is saturated; {count} requests are queued at {where}, whose threads are blocked on downstream calls.")
+QUEUED_UPSTREAM = N_("{part} is saturated; as a result, {count} requests are queued upstream at {where}.")
 MESSAGES_QUEUED = N_("{part} is saturated; {count} messages are queued in {where}.")
 REFUSED_THERE = N_("{part} is saturated and rejects {share} % of its calls.")
-REFUSED_UPSTREAM = N_("{part} is saturated; {where} is waiting on it and rejects {share} % of its own calls.")
+REFUSED_UPSTREAM = N_("{part} is saturated; as a result, {where} rejects {share} % of its incoming calls.")
 QUEUED_BY_RESOURCE = {
     "threads": N_("{part} is saturated: all its threads are in use, and {count} requests are queued there."),
     "concurrency": N_("{part} is at its concurrency limit; {count} requests are queued there."),
     "deliveries": N_("{part} is at its limit on concurrent deliveries; {count} messages are queued there."),
     "memory": N_("{part} is out of memory; {count} requests are queued there."),
-    "rate_limit": N_("{part} has hit a rate limit; {count} requests are delayed there."),
+    "rate_limit": N_("{part} has hit a rate limit and is delaying {count} requests."),
     "single_flight": N_("{count} requests are queued at {part} behind single-flight fetches that keep failing."),
     "scaling": N_("{part} cannot start environments fast enough; {count} requests are queued there."),
 }

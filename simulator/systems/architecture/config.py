@@ -35,14 +35,14 @@ BUGS = {
     "saves_up_growth": N_("Functions accumulate unused scaling allowance without limit."),
     "marks_before_it_sends": N_("The outbox relay marks a message as sent before sending it."),
     "believes_all": N_("Signatures, replica responses and token expiry are checked, but the results are ignored."),
-    "takes_any_cookie": N_("A gateway accepts any SYN cookie without verifying that it issued it."),
+    "takes_any_cookie": N_("A gateway accepts any SYN cookie without validating it."),
     "one_limit_for_all": N_("A gateway treats the proxy's IP address as the address of every client."),
     "refuses_after_work": N_("A gateway checks its rate limit only after processing the request."),
     "crowds_environments": N_("An execution environment accepts one call more than its concurrency limit."),
     "lends_what_is_reserved": N_("A function's reserved concurrency is lent to other functions."),
     "overlooks_slow_starts": N_("A function's timeout does not include the time of a retried cold start."),
     "mixes_tenants": N_("An idle environment is reused by any function, with the previous function's global state still in it."),
-    "forgets_events": N_("A queue loses the messages it has accepted when it crashes."),
+    "forgets_events": N_("A queue loses accepted messages when it crashes."),
     "keeps_what_was_written": N_("A cache keeps serving the stale value after a write passes through it."),
 }
 
@@ -76,7 +76,7 @@ class Config(Option, title=N_("Architecture")):
     links: list[Link] = quantity([], N_("Links"), max_length=1000, about=N_("Links with non-default settings."))
     zones: Zones = quantity(Zones(), N_("Zones"))
     detection_ms: float = quantity(500.0, N_("Detection time"), "ms", ge=0, le=3_600_000, about=N_(
-        "Time until callers stop routing to a crashed instance, and until they resume after it restarts."))
+        "How long callers take to detect that an instance has crashed or restarted and to update their routing."))
     finishes_late_work: bool = quantity(False, N_("Finish work past the deadline"), only_set=True, about=N_(
         "Work that is running at the client's deadline continues, as in code that never checks for cancellation. Off: it is cancelled."))
     agreements: list[Agreement] = quantity([], N_("Atomic groups (sagas)"), max_length=10)
@@ -89,7 +89,7 @@ class Config(Option, title=N_("Architecture")):
     faulty: Literal["none", "fresh_timeouts", "undoes_once", "forgets_what_it_did", "saves_up_growth", "crowds_environments",
                     "lends_what_is_reserved", "overlooks_slow_starts", "mixes_tenants", "forgets_events", "keeps_what_was_written",
                     "marks_before_it_sends", "believes_all", "takes_any_cookie", "one_limit_for_all", "refuses_after_work"] = quantity(
-        "none", N_("Planted bug"), about=N_("Removes one rule. Find out which invariant is violated."))
+        "none", N_("Planted bug"), about=N_("Removes one rule from the implementation, so you can see which invariant is violated."))
 
     @property
     def clients(self) -> list[Clients]:

@@ -60,19 +60,20 @@ class Clients(Option, title=N_("Clients")):
         "The clients cancel each request right after sending it, but the server keeps processing it, as in an HTTP/2 Rapid Reset attack."))
     anonymous: bool = quantity(False, N_("Unauthenticated"), only_set=True, about=N_(
         "The clients send no credentials, so a gateway with authentication rejects them."))
-    hostile: bool = quantity(False, N_("Malicious"), about=N_("Their requests are ignored when checking whether the load is served."))
+    hostile: bool = quantity(False, N_("Malicious"), about=N_("Requests from these clients are ignored when checking whether the load "
+                                                              "is sustained."))
     people: int = quantity(0, N_("Users"), ge=0, le=1_000_000, about=N_("0: every request comes from a different user."))
     things: int = quantity(1000, N_("Distinct keys"), ge=1, le=100_000, about=N_("Each request accesses one key, such as a product ID."))
     skew: float = quantity(0.8, N_("Skew"), ge=0, le=5,
-                           about=N_("Zipf exponent of key popularity. 0: uniform; 1: the second key is requested half as often as the "
-                                    "first, and so on."))
+                           about=N_("Zipf exponent of key popularity. 0: uniform; 1: the second most popular key is requested half as "
+                                    "often as the most popular, and so on."))
 
 
 class Endpoint(Option, title=N_("Endpoint")):
     __doc__ = N_("An operation that a service exposes.")
 
     name: str = quantity("get", N_("Name"), min_length=1, max_length=80)
-    steps: Steps = quantity([], N_("Steps"), max_length=MAX_STEPS, about=N_("With no steps, it responds immediately."))
+    steps: Steps = quantity([], N_("Steps"), max_length=MAX_STEPS, about=N_("An endpoint with no steps responds immediately."))
     errors: float = quantity(0.0, N_("Error rate"), ge=0, le=1, about=N_("Fraction of calls that fail after running their steps."))
     deed: str = quantity("", N_("Side effect"), max_length=40, about=N_(
         "An external effect, such as a payment, that must happen at most once per request. Empty: none."))
@@ -116,7 +117,7 @@ class BalancerPart(Option, title=N_("Load balancer")):
     target: str = quantity("", N_("Backend"), max_length=40)
     strategy: Balancing = quantity(strategies()["round_robin"].config(), N_("Strategy"))
     connection_s: float | None = quantity(None, N_("Layer 4 connection lifetime"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
-        "All of a user's calls go to the same instance for this long. Empty: layer 7, which balances each call separately."))
+        "How long a user's calls stay pinned to one instance. Empty: layer 7 load balancing, which routes each call separately."))
     instances: int = _instances()
     cores: int = _cores(4)
     work: Service = quantity(DeterministicService(mean_ms=0.05), N_("CPU time per call"))
@@ -149,7 +150,8 @@ class CachePart(Option, title=N_("Cache")):
 
 
 class StorePart(Option, title=N_("Database")):
-    __doc__ = N_("A database whose primary takes all writes and replicates them asynchronously. Its endpoints are read and write.")
+    __doc__ = N_("A database whose primary accepts all writes and replicates them asynchronously. It has two endpoints: “read” and "
+                 "“write”.")
 
     kind: Literal["store"] = "store"
     name: str = _name("store")
@@ -169,7 +171,8 @@ class StorePart(Option, title=N_("Database")):
 
 
 class QueuePart(Option, title=N_("Queue")):
-    __doc__ = N_("A message queue: acknowledges messages immediately and delivers them to a consumer, with retries. Its endpoint is put.")
+    __doc__ = N_("A message queue: acknowledges messages immediately and delivers them to a consumer, with retries. It has one "
+                 "endpoint: “put”.")
 
     kind: Literal["queue"] = "queue"
     name: str = _name("queue")
@@ -179,8 +182,9 @@ class QueuePart(Option, title=N_("Queue")):
     at_once: int = quantity(10, N_("Concurrent deliveries"), ge=1, le=100_000)
     tries: int = quantity(5, N_("Max attempts"), ge=1, le=1_000_000, about=N_("After this many attempts, a message is dead-lettered."))
     events: bool = quantity(False, N_("AWS Lambda async invocation"), only_set=True, source=ASYNCHRONOUS, about=N_(
-        "Delivers every message immediately. Errors are retried after one minute, then two. Throttled deliveries are retried after 1 s, "
-        "backing off to at most 5 minutes. The attempt limits and timeouts of the queue and its link are ignored."))
+        "Delivers every message immediately. Failed invocations are retried after one minute, then after two minutes. Throttled "
+        "invocations are retried after 1 s, with backoff of up to 5 minutes. The attempt limits and timeouts of the queue and its link "
+        "are ignored."))
     error_tries: int | None = quantity(None, N_("Max attempts on error"), ge=1, le=100, only_set=True, source=ASYNCHRONOUS, about=N_(
         "AWS Lambda async invocation only. Empty: 3."))
     error_pause_s: float | None = quantity(None, N_("Retry delay on error"), "s", ge=0.001, le=86_400, only_set=True, source=ASYNCHRONOUS,
@@ -198,16 +202,17 @@ class FunctionPart(Option, title=N_("Function")):
 
     kind: Literal["function"] = "function"
     name: str = _name("function")
-    steps: Steps = quantity([], N_("Steps"), max_length=MAX_STEPS, about=N_("With no steps, it responds immediately."))
+    steps: Steps = quantity([], N_("Steps"), max_length=MAX_STEPS, about=N_("An endpoint with no steps responds immediately."))
     start: Service = quantity(DeterministicService(mean_ms=250.0), N_("Cold start time"))
     keep_alive_s: float = quantity(600.0, N_("Keep-alive time"), "s", ge=0, le=86_400, about=N_(
-        "An environment is shut down after being idle for this long."))
+        "Idle timeout: an environment is shut down after being idle for this long."))
     each_thing: bool = quantity(False, N_("One function per key"), only_set=True, about=N_(
         "Models a separate function for each key. Each has its own environments, and all share the same limits."))
     learns: bool = quantity(False, N_("Adaptive keep-alive"), only_set=True, source="M. Shahrad et al., USENIX ATC 2020", about=N_(
         "Shuts down and pre-warms environments based on a histogram of the function's idle times, instead of a fixed keep-alive."))
     concurrency: int | None = quantity(None, N_("Concurrency per environment"), ge=1, le=1000, only_set=True, about=N_(
-        "Calls that one environment handles concurrently. Calls that arrive during its cold start wait for it. Empty: 1."))
+        "Number of calls that one environment handles concurrently. Calls that arrive during a cold start wait until it completes. "
+        "Empty: 1."))
     first: Literal["latest", "youngest"] = quantity("latest", N_("Environment reuse order"), labels={
         "latest": N_("Most recently used"), "youngest": N_("Most recently started")})
     limit: int = quantity(1000, N_("Concurrency limit"), ge=1, le=100_000, source=f"{LAMBDA}, scaling behavior", about=N_(
@@ -221,7 +226,7 @@ class FunctionPart(Option, title=N_("Function")):
     rate_per_s: float | None = quantity(None, N_("Rate limit"), "1/s", ge=0.001, le=10_000_000, only_set=True, about=N_(
         "Calls over the limit are rejected. Empty: unlimited."))
     timeout_s: float | None = quantity(None, N_("Timeout"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
-        "Longer calls are aborted, and their environment is shut down unless it is serving other calls. Empty: no timeout."))
+        "A call that runs longer is aborted, and its environment is shut down unless other calls are using it. Empty: no timeout."))
     start_timeout_s: float | None = quantity(None, N_("Init timeout"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
         "A cold start that takes longer is retried, and the retry counts towards the call's duration. Empty: no timeout."))
     burst: int = quantity(1000, N_("Scaling burst"), ge=1, le=100_000, source=f"{LAMBDA}, scaling behavior")
@@ -230,8 +235,8 @@ class FunctionPart(Option, title=N_("Function")):
     provisioned: int = quantity(0, N_("Provisioned concurrency"), ge=0, le=100_000,
                                 about=N_("Environments that are warm from the start and are never shut down."))
     aim_share: float | None = quantity(None, N_("Target utilisation"), ge=0.01, le=1, only_set=True, about=N_(
-        "Pre-warms environments so that the last minute's load would keep them at this utilisation. Empty: environments start only on "
-        "demand."))
+        "Pre-warms enough environments to reach this utilisation, based on the load in the last minute. Empty: environments start only "
+        "on demand."))
     memory_gb: float = quantity(0.5, N_("Memory"), "GB", ge=0.001, le=1000)
     price_per_million: float = quantity(0.2, N_("Price per million calls"), ge=0, le=1_000_000, source=f"{LAMBDA}, pricing, US East")
     price_gb_s: float = quantity(0.0000166667, N_("Price per GB-second"), ge=0, le=1000, source=f"{LAMBDA}, pricing, US East")
@@ -239,7 +244,7 @@ class FunctionPart(Option, title=N_("Function")):
                                        source=f"{LAMBDA}, pricing, US East", about=N_("Charged whether the environment is busy or idle."))
     price_ready_busy_gb_s: float = quantity(0.0000097222, N_("Provisioned execution price per GB-second"), ge=0, le=1000,
                                             source=f"{LAMBDA}, pricing, US East", about=N_(
-                                                "Charged in addition while a provisioned environment is busy."))
+                                                "An additional charge while a provisioned environment is busy."))
 
     @field_validator("aim_share")
     @classmethod
@@ -281,9 +286,10 @@ class GatewayPart(Option, title=N_("Gateway")):
         "A cancelled stream counts towards the limit until its processing ends. This mitigates Rapid Reset attacks."))
     sheds_from: float | None = quantity(
         None, N_("Load shedding threshold"), ge=0.01, le=1, only_set=True, source="Envoy, overload manager", about=N_(
-            "Once this fraction of connections is in use, a growing fraction of requests is rejected. Empty: no load shedding."))
+            "Once this fraction of connections is in use, the gateway rejects an increasing share of requests. Empty: no load shedding."))
     handshake_ms: float | None = quantity(None, N_("CPU time per TLS handshake"), "ms", ge=0.001, le=60_000, only_set=True, about=N_(
-        "A new connection costs this CPU time plus one extra round trip. Connections close after 75 s of inactivity. Empty: no TLS."))
+        "CPU time spent on each new connection. The handshake also adds one round trip. Connections close after an idle timeout of 75 "
+        "s. Empty: no TLS."))
     authentication_ms: float | None = quantity(None, N_("CPU time for authentication"), "ms", ge=0.001, le=60_000, only_set=True, about=N_(
         "Per request. Requests without credentials are rejected. Empty: no authentication."))
     zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
@@ -323,5 +329,5 @@ class Link(Option, title=N_("Link")):
     multiplier: float = quantity(2.0, N_("Multiplier"), ge=1, le=100, source=GRPC,
                                  about=N_("Factor by which the backoff grows with each retry."))
     budget: int = quantity(0, N_("Retry budget (tokens)"), ge=0, le=1000, source=f"{GRPC}, maxTokens", about=N_(
-        "Each failure costs one token. Retries stop while half of the tokens or fewer remain. 0: no retry budget."))
+        "Each failure costs one token. Retries are allowed only while more than half of the tokens remain. 0: no retry budget."))
     ratio: float = quantity(0.1, N_("Tokens per success"), ge=0, le=1000, source=f"{GRPC}, tokenRatio")

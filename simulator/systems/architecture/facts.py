@@ -80,12 +80,12 @@ ARCHITECTURE = System(
               Measure("metrics.twice", better=-1),
               Measure("metrics.cost_per_h", better=-1), Measure("stable", N_("No queue grows without bound"), "yes", 1)),
     unjudged=N_("Clients request pages and place orders instead of reading and writing single values, so there is no history for a "
-                "consistency checker. See the invariants for violations."),
+                "consistency checker. Correctness is checked by the invariants instead."),
     sources=("gRPC, proposals A6 and A9", "H. Garcia-Molina, K. Salem, Sagas, SIGMOD 1987",
              "L. Kleinrock, Queueing Systems, volume 1, 1975"),
     modelled=(
         N_("CPU cores, thread pools, backlogs and network delay; sequential, parallel and probabilistic calls."),
-        N_("Per-attempt timeouts. The client's deadline is propagated, and work is cancelled when it expires (this can be turned off)."),
+        N_("Per-attempt timeouts and deadline propagation. Work is cancelled when the client's deadline expires (this can be turned off)."),
         N_("Retries with exponential backoff and gRPC's retry budget. Full jitter by default, or gRPC's 20 % jitter."),
         N_("Caches with keys, capacity, TTL and single-flight; databases with a primary, replication lag and failover."),
         N_("Queues with redelivery; sagas that compensate even after the orchestrator crashes; side effects that must happen at most "
@@ -99,8 +99,8 @@ ARCHITECTURE = System(
         N_("Crashes, pauses, slow instances, link failures, message loss, availability zones and changing load."),
     ),
     left_out=(
-        N_("Status codes: every failure is retried and costs a token, whereas gRPC retries only selected codes and has no per-attempt "
-           "timeout."),
+        N_("Status codes: every failure is retried and counts against the retry budget, whereas gRPC retries only selected codes and "
+           "has no per-attempt timeout."),
         N_("Cancellation when an attempt times out: the server keeps processing the abandoned call."),
         N_("Free tiers, and the rounding of billed time and memory."),
         N_("Bandwidth and serialization cost."),

@@ -46,7 +46,8 @@ INVARIANTS = {
     Invariant.CHEAP_REFUSALS: _invariant(
         "cheap_refusals", N_("Early rejection: a gateway throttles a request before doing any work on it.")),
     Invariant.PUBLISHED: _invariant(
-        "published", N_("Dual-write consistency: every written row is eventually published, and every published message has its row.")),
+        "published", N_("Dual-write consistency: a message is eventually published for every row written, and every published message "
+                        "has a matching row.")),
 }
 VIOLATION_TEXTS = {
     Invariant.NO_LATE_WORK: N_("{node} started work on {about} for request {request} after the client had timed out."),
@@ -55,7 +56,7 @@ VIOLATION_TEXTS = {
     Invariant.READ_YOUR_WRITES: N_("Request {request} read a stale value of key {about} after the same user had written to it."),
     Invariant.SCALING_RATE: N_("{about} started more environments than its scaling limit allows."),
     Invariant.FAIR_RATE_LIMIT: N_("{node} throttled request {request} although the client was within its rate limit."),
-    Invariant.CHEAP_REFUSALS: N_("{node} throttled request {request} after it had already done the work."),
+    Invariant.CHEAP_REFUSALS: N_("{node} throttled request {request} after already processing it."),
     Invariant.PUBLISHED: N_("{about} wrote a row for request {request}, but the message was never published."),
     Invariant.ENVIRONMENT_CONCURRENCY: N_("An environment of {about} accepted request {request} in excess of its concurrency limit."),
     Invariant.ACCOUNT_LIMIT: N_("{about} used an environment for request {request} although the account concurrency limit had been "

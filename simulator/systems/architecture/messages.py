@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 
 class Call(NamedTuple):
-    """A call from one component to another. attempt: the attempt number of this call."""
+    """A call from one component to another. The attempt field is the attempt number."""
 
     request: int
     endpoint: str

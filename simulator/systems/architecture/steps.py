@@ -56,8 +56,8 @@ class Part(Option, title=N_("Saga step")):
 
 
 class Saga(Option, title=N_("Saga")):
-    __doc__ = N_("An all-or-nothing sequence of calls. If one fails, the earlier ones are compensated, with retries until that "
-                 "succeeds. Intermediate states are visible to other requests.")
+    __doc__ = N_("An all-or-nothing sequence of calls. If a call fails, the earlier calls are compensated, and each compensation is "
+                 "retried until it succeeds. Intermediate states are visible to other requests.")
 
     do: Literal["saga"] = "saga"
     steps: list[Part] = quantity([], N_("Steps"), max_length=10)
@@ -72,8 +72,8 @@ class Publish(Option, title=N_("Write and publish")):
     way: Literal["write_first", "publish_first", "outbox"] = quantity(
         "write_first", N_("Pattern"), source="C. Richardson, Microservices Patterns, 2018, 3.3.7",
         labels={"write_first": N_("Write, then publish"), "publish_first": N_("Publish, then write"), "outbox": N_("Outbox")}, about=N_(
-            "Transactional outbox: the database stores the message in the same transaction as the row, and resends it until the queue "
-            "acknowledges it."))
+            "Transactional outbox: the database stores the message in the same transaction as the row, and the message is resent until "
+            "the queue acknowledges it."))
     within_s: float = quantity(5.0, N_("Grace period"), "s", ge=0.001, le=86_400, about=N_(
         "Consistency is checked once the system has been healthy for this long."))
 

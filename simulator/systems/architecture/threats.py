@@ -53,8 +53,9 @@ class Liars(Option, title=N_("Byzantine replicas")):
     store: str = quantity("", N_("Database"), max_length=40)
     count: int = quantity(0, N_("Count"), ge=0, le=1000, about=N_("The highest-numbered instances are Byzantine. 0: none."))
     asked: int = quantity(1, N_("Replicas queried per read"), ge=1, le=16, about=N_(
-        "Queried in parallel. 2f + 1 are enough to tolerate f Byzantine replicas."))
-    equal: int = quantity(1, N_("Matching replies required"), ge=1, le=16, about=N_("Tolerating f Byzantine replicas requires f + 1."))
+        "Replicas are queried in parallel. Querying 2f + 1 is enough to tolerate f Byzantine replicas."))
+    equal: int = quantity(1, N_("Matching replies required"), ge=1, le=16, about=N_(
+        "Tolerating f Byzantine replicas requires f + 1 matching replies."))
 
 
 class Theft(Option, title=N_("Stolen tokens")):
@@ -66,7 +67,7 @@ class Theft(Option, title=N_("Stolen tokens")):
                              about=N_("When a token expires, its owner gets a new token."))
     refresh_ms: float = quantity(5.0, N_("Cost of a token refresh"), "ms", ge=0, le=60_000)
     revoked_s: float | None = quantity(None, N_("Revoked after"), "s", ge=0, le=86_400 * 90, about=N_(
-        "After this delay, the stolen tokens are on a revocation list that every request is checked against. Empty: no revocation list."))
+        "Time until the stolen tokens are added to a revocation list, which is checked on every request. Empty: no revocation list."))
     look_ms: float = quantity(0.1, N_("Cost of a revocation check"), "ms", ge=0, le=60_000)
 
 
@@ -100,7 +101,7 @@ def check_threats(threats: Threats, parts: Sequence[Drawn]) -> None:
     if kinds.get(threats.replayed.source) == "function":
         raise ValueError(N_("Calls from a function cannot be replayed. Choose another link."))
     if threats.stolen.thieves and kinds.get(threats.stolen.thieves) != "clients":
-        raise ValueError(N_("Only a clients component can use stolen tokens."))
+        raise ValueError(N_("Only client components can use stolen tokens."))
     lying = threats.lying
     if not lying.store:
         return
@@ -108,4 +109,5 @@ def check_threats(threats: Threats, parts: Sequence[Drawn]) -> None:
         raise ValueError(N_("Only database instances can be Byzantine replicas."))
     instances = next(part.instances for part in parts if part.kind == "store" and part.name == lying.store)
     if not max(lying.count, lying.asked) <= instances or lying.equal > lying.asked:
-        raise ValueError(N_("A read cannot query more replicas than exist, or require more matching replies than the replicas it queries."))
+        raise ValueError(N_("A read cannot query more replicas than exist, and cannot require more matching replies than the number of "
+                            "replicas queried."))

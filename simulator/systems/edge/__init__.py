@@ -67,8 +67,8 @@ from simulator.systems.edge.story import STORY
         N_("There is a single region, and its storage for readings never fails. Firmware downloads use no link bandwidth."),
         N_("A site that loses its disk keeps its ID, so its next write to the shared value supersedes its earlier writes."),
         N_("Persisted sessions are written to disk on every change, and no write is lost. Mosquitto saves them only periodically."),
-        N_("By default a full spool drops its oldest message, QoS 0 waits for the in-flight window, and a session takeover publishes "
-           "the will message. Greengrass and Mosquitto differ; all three behaviours are configurable."),
+        N_("By default a full spool drops its oldest message, QoS 0 messages wait for room in the in-flight window, and a session "
+           "takeover publishes the will message. Greengrass and Mosquitto differ; all three behaviours are configurable."),
     ),
     messages=MESSAGES,
     story=STORY,

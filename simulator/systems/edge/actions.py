@@ -25,7 +25,7 @@ ACTIONS = (
     ActionSpec("set_value", N_("Change the shared value"), "site|cloud", _UP, _NOT_UP, (Param("value", N_("New value"), 21.0, -1e6, 1e6),),
                "v", N_("{target} set the shared value to {value}")),
     ActionSpec("roll_out", N_("Roll out an update"), "cloud", _UP, _NOT_UP,
-               (Param("breaks", N_("Fraction of devices it breaks"), 0.0, 0.0, 1.0),), "",
+               (Param("breaks", N_("Fraction of devices the update breaks"), 0.0, 0.0, 1.0),), "",
                N_("{target} started rolling out firmware {version}")),
 )
 

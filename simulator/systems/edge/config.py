@@ -50,7 +50,7 @@ class Devices(Option, title=N_("Devices")):
     move_every_s: float | None = quantity(None, N_("Roaming interval"), "s", ge=0.01, le=90 * DAY_S,
                                           about=N_("Mean time between a node's moves to another site. Empty: no automatic roaming."))
     says_goodbye: bool = quantity(False, N_("Disconnect before roaming"),
-                                  about=N_("Otherwise the old site presumes the device dead and publishes its will message."))
+                                  about=N_("When off, the old site presumes the device dead and publishes its will message."))
 
 
 class Readings(Option, title=N_("Readings")):
@@ -69,7 +69,7 @@ class Mqtt(Option, title=N_("MQTT")):
 
     version: Literal["v3_1_1", "v5"] = quantity("v5", N_("Version"), labels={"v3_1_1": N_("version 3.1.1"), "v5": N_("version 5")})
     kept_sessions: bool = quantity(True, N_("Persistent sessions"),
-                                   about=N_("Otherwise subscriptions and undelivered messages are discarded when the connection closes."))
+                                   about=N_("When off, subscriptions and undelivered messages are discarded when the connection closes."))
     session_expiry_s: float = quantity(float(DAY_S), N_("Session expiry interval"), "s", ge=0.001, le=90 * DAY_S,
                                        about=N_("Counted from when the connection closes. In version 3.1.1 sessions never expire."))
     keep_alive_s: float = quantity(60.0, N_("Keep-alive"), "s", ge=0, le=65_535, source="Eclipse Paho, keepalive: 60", about=N_(
@@ -112,7 +112,7 @@ class Reconnect(Option, title=N_("Reconnection")):
         "The first attempt starts at a random time within this window. 0: immediately."))
     give_up_s: float = quantity(10.0, N_("Connect timeout"), "s", ge=0.01, le=DAY_S)
     pause_s: float = quantity(1.0, N_("Initial backoff"), "s", ge=0, le=DAY_S,
-                              about=N_("Doubles after each attempt. The client waits a random fraction of it (full jitter)."))
+                              about=N_("The backoff doubles after each attempt. The client waits a random fraction of it (full jitter)."))
     longest_pause_s: float = quantity(30.0, N_("Max backoff"), "s", ge=0, le=DAY_S)
 
 
@@ -218,7 +218,7 @@ class Value(Option, title=N_("Shared value")):
         "later_time": N_("last write wins, by the writers' clocks"), "version_vector": N_("version vectors: keep both"),
         "cloud": N_("cloud wins, then the lowest-numbered site")})
     change_every_s: float | None = quantity(None, N_("Write interval per node"), "s", ge=0.01, le=90 * DAY_S,
-                                            about=N_("On average. Empty: the value changes only through actions."))
+                                            about=N_("The mean time between writes. Empty: the value changes only through actions."))
 
 
 class Updates(Option, title=N_("Updates")):

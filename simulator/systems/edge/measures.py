@@ -126,7 +126,7 @@ def _connection_rows(world: Cluster[Config]) -> list[Row]:
         ("connected", N_("Connected devices"), _connected(world), ""),
         ("connects", N_("Connection attempts"), counts["connects"], ""),
         ("wills", N_("Will messages published"), counts["wills"], ""),
-        ("false_wills", N_("Will messages for live devices"), counts["false_wills"], ""),
+        ("false_wills", N_("False will messages (device still up)"), counts["false_wills"], ""),
     ]
 
 
@@ -146,14 +146,14 @@ def _value_rows(world: Cluster[Config]) -> list[Row]:
     return [
         ("changes_lost", N_("Lost writes to the shared value"), len(observer_of(world).lost_changes), ""),
         *([("views", N_("Distinct replica states of the shared value"), len(dict.fromkeys(states)), ""),
-           ("versions", N_("Most concurrent versions on one node"), max(map(len, states)), "")] if any(states) else ()),
+           ("versions", N_("Max concurrent versions on one node"), max(map(len, states)), "")] if any(states) else ()),
     ]
 
 
 def _rollout_rows(world: Cluster[Config]) -> list[Row]:
     """Rollout metrics. Each device runs the newest firmware, is installing, or runs an older version."""
     observer = observer_of(world)
-    rows: list[Row] = [("ever_broken", N_("Devices ever broken by an update"), len(observer.broken), "")]
+    rows: list[Row] = [("ever_broken", N_("Total devices broken by updates"), len(observer.broken), "")]
     if not observer.counts["firmwares"]:
         return rows
     settled = [unit.firmware for node in world.of(Device) for unit in node.batch if unit.pending is None or has_crashed(node)]

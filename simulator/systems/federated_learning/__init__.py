@@ -25,10 +25,10 @@ _UP = ("up",)
 _NOT_UP = N_("{target} is {state} and cannot perform this action.")
 
 ACTIONS = (
-    ActionSpec("attack", N_("Poison its updates"), "client", _UP, _NOT_UP,
+    ActionSpec("attack", N_("Send poisoned updates"), "client", _UP, _NOT_UP,
                (Param("how", N_("Attack type"), "reverse", choices=("reverse", "noise", "labels", "none")),
                 Param("scale", N_("Scale factor of the poisoned update"), 10.0, 0.0, 100.0)), "l",
-               N_("set the attack by {target} to: {how}")),
+               N_("set the attack type of {target} to: {how}")),
     ActionSpec("pace", N_("Change speed"), "client", _UP, _NOT_UP, (Param("factor", N_("Slowdown factor"), 5.0, 0.01, 1000.0),),
                "", N_("set the slowdown factor of {target} to {factor}")),
     ActionSpec("train", N_("Train for more rounds"), "server", _UP, _NOT_UP,
@@ -79,8 +79,8 @@ ACTIONS = (
         N_("Poisoning clients do not collude or adapt to the aggregator, and they report their example counts and control variates "
            "truthfully."),
         N_("Secure aggregation assumes an honest-but-curious server, so there are no signatures. Keys are only 61 bits long."),
-        N_("The server is trusted to add the noise. The epsilon guarantee holds against observers who see the models but not which "
-           "clients were sampled."),
+        N_("The server is trusted to add the noise. The epsilon guarantee holds against observers who see the models but do not know "
+           "which clients were sampled."),
         N_("With client sampling, the accountant uses integer Rényi orders, so a large epsilon is somewhat overestimated. With secure "
            "aggregation it ignores amplification by sampling."),
         N_("A node that loses its disk loses its control variate; the server also loses the model and its record of the privacy budget "

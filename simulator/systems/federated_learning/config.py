@@ -37,8 +37,8 @@ class Data(Option, title=N_("Data")):
     alpha: float = quantity(0.5, N_("Dirichlet concentration (alpha)"), ge=0.01, le=1000, source="Yurochkin et al., ICML 2019",
                             about=N_("Smaller values concentrate each digit on fewer clients."))
     digit: int = quantity(9, N_("Tracked digit"), ge=0, le=9,
-                          about=N_("The results report the accuracy on this digit. If one digit is held only by stragglers, it is this "
-                                   "digit."))
+                          about=N_("The results report the accuracy on this digit. It is also the digit that only stragglers hold, if "
+                                   "you choose that partitioning."))
 
 
 class Training(Option, title=N_("Local training")):
@@ -123,7 +123,8 @@ class Config(ActorConfig, title=N_("Federated learning")):
     fraction: float = quantity(1.0, N_("Fraction of clients per round"), ge=0, le=1, source=FLOWER + ", FedAvg: fraction_train")
     minimum: int = quantity(2, N_("Min clients per round"), ge=1, le=200, source=FLOWER + ", FedAvg: min_train_nodes")
     needed: int = quantity(1, N_("Min updates per round"), ge=1, le=200,
-                           about=N_("With fewer updates, the round is repeated. With noise and no masking, every round counts."))
+                           about=N_("With fewer updates, the round is repeated. With differential privacy noise and no masking, no "
+                                    "round is repeated."))
     deadline_s: float = quantity(3600.0, N_("Round deadline"), "s", ge=0.01, le=86_400, source=FLOWER + ": timeout",
                                  about=N_("Clients that have not responded by then are excluded. In secure aggregation, the deadline "
                                           "applies to each step."))
@@ -184,9 +185,11 @@ class Config(ActorConfig, title=N_("Federated learning")):
     @model_validator(mode="after")
     def _check_compatibility(self) -> "Config":
         if (self.secure.enabled or self.noisy) and self.aggregator != "mean":
-            raise ValueError(N_("Secure aggregation and noise only work on a sum. Choose the weighted mean as the aggregator."))
+            raise ValueError(N_("Secure aggregation and differential privacy noise work only on a sum. Choose the weighted mean as the "
+                                "aggregator."))
         if (self.secure.enabled or self.noisy) and self.algorithm == "scaffold":
-            raise ValueError(N_("Secure aggregation and noise do not protect SCAFFOLD's control variates. Choose another algorithm."))
+            raise ValueError(N_("Secure aggregation and differential privacy noise do not protect SCAFFOLD's control variates. Choose "
+                                "another algorithm."))
         if self.algorithm == "fedprox" and self.training.mu * self.training.learning_rate > 2:
             raise ValueError(N_("The proximal term times the learning rate must be at most 2, or the weights diverge."))
         return self

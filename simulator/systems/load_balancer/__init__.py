@@ -89,7 +89,7 @@ def settles(config: Config) -> bool:
         N_("Layer 7 balancers (CPU queueing, TLS handshakes, keep-alive, compression), layer 4 balancers (pinned connections) and "
            "hardware appliances (throughput limits, a connection table, a standby); a response cache."),
         N_("Upstream connection pools and requests queued for a connection; balancer discovery by DNS or anycast."),
-        N_("A crashed balancer loses its state; in-flight requests are lost when they next reach it."),
+        N_("A crashed balancer loses its state; its in-flight requests are lost when their next message reaches it."),
     ),
     left_out=(
         N_("Packets: a request is one message each way, and a connection carries any number of concurrent requests."),

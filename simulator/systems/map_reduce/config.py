@@ -20,7 +20,7 @@ PLANTED_BUGS = {
     "output_is_not_renamed": N_("A reducer writes directly to the final output file instead of a temporary file that is renamed on "
                                 "commit."),
     "takes_both_attempts": N_("A reducer does not deduplicate its input by map task: if a map task ran twice, it merges both outputs."),
-    "averages_averages": N_("The combiner of the Mean job emits a mean without the count of values behind it."),
+    "averages_averages": N_("The combiner of the Mean job emits a mean without the number of values it covers."),
     "hash_differs_by_worker": N_("Each worker hashes keys differently, as happens in languages with randomised hash seeds."),
 }
 
@@ -184,7 +184,7 @@ class Config(ActorConfig, title=N_("MapReduce")):
                            description=N_("Excludes reading the split and writing the output."))
     reduce_work: Work = Field(ConstantWork(delay_ms=1500.0), title=N_("Reduce compute time"),
                               json_schema_extra={"unit": "", "source": CHOSEN},
-                              description=N_("The time to reduce as many records as an average map task emits. Twice as many records "
+                              description=N_("The time a reducer needs for the output of one average map task. Twice as many records "
                                              "take twice as long."))
     split_mb: float = quantity(64.0, N_("Split size"), "MB", ge=0, le=100_000, source=PAPER + ", 3.1: 16 to 64 MB")
     output_share: float = quantity(0.5, N_("Map output ratio"), ge=0, le=100, about=N_(

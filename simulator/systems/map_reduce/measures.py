@@ -108,7 +108,7 @@ def outcomes(world: World[Config]) -> list[Row]:
         ("attempts", N_("Attempts started"), counter(world, "attempts"), ""),
         ("succeeded", N_("Successful attempts"), counter(world, "done"), ""),
         ("killed", N_("Attempts killed as no longer needed"), counter(world, "killed"), ""),
-        ("lost", N_("Attempts lost with a worker or a message"), counter(world, "lost"), ""),
+        ("lost", N_("Attempts lost to a worker failure or message loss"), counter(world, "lost"), ""),
         ("abandoned", N_("Attempts whose master crashed or was replaced"), counter(world, "abandoned") + orphaned, ""),
         ("unfinished", N_("Attempts still outstanding"), outstanding, ""),
     ]

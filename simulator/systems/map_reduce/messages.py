@@ -50,8 +50,8 @@ class TakeCharge(NamedTuple):
 
 
 class InCharge(NamedTuple):
-    """The response. If ok, the master becomes active and inherits the completed work; otherwise another master is active or the job has
-    ended."""
+    """The response to a takeover request. If ok, the master becomes active and inherits the completed work; otherwise another master is
+    active or the job has ended."""
 
     epoch: int
     job: int

@@ -28,7 +28,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "MapOutputs": (N_("{attempt} receives the list of completed map tasks."),),
     "Fetch": (N_("{attempt} fetches map output from {node}."),),
     "Pieces": (N_("{attempt} receives map output from {src}."),),
-    "PiecesComing": (N_("{attempt} is receiving a long transfer from {src}."),),
+    "PiecesComing": (N_("{attempt} is receiving a large transfer from {src}."),),
     "FetchFailed": (N_("{attempt} cannot fetch the output of {outputs}."),),
     "Copied": (N_("{attempt} has fetched its partition from every map task."),),
     # Output
@@ -55,7 +55,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "report": (N_("{node} reports the progress of {about}."),),
     "check": (N_("{node} checks its transfers for timeouts."),),
     "mapped": (N_("{node} has finished {about}."),),
-    "reduced": (N_("{node} has reduced all the input of {about}."),),
+    "reduced": (N_("{node} has finished the reduce step of {about}."),),
     "read": (N_("{node} has sent a split."),),
     "sent": (N_("{node} has sent map output."),),
     "together": (N_("{node} has fetched the output of many map tasks."),),

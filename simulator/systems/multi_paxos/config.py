@@ -38,7 +38,7 @@ class Config(ActorConfig, title=N_("Multi-Paxos")):
                                           about=N_("A server that hears from no leader for this long starts an election."))
     election_maximum_ms: float = quantity(300.0, N_("Maximum election timeout"), "ms", ge=1, le=60_000, source=RAFT,
                                           about=N_("Each timeout is sampled uniformly between the minimum and the maximum."))
-    heartbeat_ms: float = quantity(50.0, N_("Heartbeat period"), "ms", ge=0.5, le=60_000,
+    heartbeat_ms: float = quantity(50.0, N_("Heartbeat interval"), "ms", ge=0.5, le=60_000,
                                    about=N_("How often the leader sends heartbeats and resends unacknowledged messages."))
     log_kept: int = quantity(10, N_("Slots retained"), ge=1, le=1000,
                              about=N_("A replica discards slots this far behind its latest one; a server that still needs them gets a "

@@ -150,8 +150,7 @@ def same_state(world):
     return None
 
 
-@always(N_("Linearizability: a read returns a value that was current between its call and its response, and real-time order is "
-           "preserved."), watch=("operations",))
+@always(N_("Linearizability: a read returns a value that was current at some point during the read, and real-time order is preserved."), watch=("operations",))
 def fresh_answers(world):
     """Each operation takes effect after all that were answered before it was called."""
     operation, found = world.operation, history(world)

@@ -22,7 +22,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "Accept": (({"accepted": ANY, "f": "write"}, N_("{node} accepts {key} = {value} from {src} for slot {slot}.")),
                ({"accepted": ANY}, N_("{node} accepts the proposal from {src} for slot {slot}.")),
                N_("{node} receives a proposal from {src} for slot {slot}.")),
-    "Accepted": (({"log": ANY}, N_("{node} learns that slot {slot} is decided: {src} completes the quorum.")),
+    "Accepted": (({"log": ANY}, N_("{node} learns that slot {slot} is decided: the vote from {src} completes a quorum.")),
                  N_("{src} has accepted {node}'s proposal for slot {slot}.")),
     "Preempted": (N_("{node} abandons ballot {ballot}: {src} has promised {promised}."),),
     "Decided": (({"applied": ANY}, N_("{node} learns the decision for slot {slot} from {src} and executes up to slot {applied}.")),

@@ -17,7 +17,7 @@ TWINS = {
     "ignores_accepted": N_("A proposer keeps its own value even though the promises report an accepted value."),
     "adopts_any_value": N_("A proposer adopts the first value reported in the promises instead of the one with the highest ballot."),
     "quorum_is_not_a_majority": N_("Quorums of acceptors are not required to intersect."),
-    "counts_across_ballots": N_("A learner counts acceptances regardless of their ballot."),
+    "counts_across_ballots": N_("A learner counts votes from different ballots towards the same quorum."),
 }
 
 
@@ -36,13 +36,13 @@ class Config(ActorConfig, title=N_("Paxos")):
                                          about=N_("How many acceptors must accept a proposal. Empty: a majority."))
     clients: int = quantity(2, N_("Clients"), ge=0, le=5, about=N_("Number of proposers that receive a value (A, B and so on) at the "
                                                                    "start."))
-    client_gap_ms: float = quantity(0.0, N_("Time between clients"), "ms", ge=0, le=60_000,
+    client_gap_ms: float = quantity(0.0, N_("Time between initial proposals"), "ms", ge=0, le=60_000,
                                     about=N_("Delay between one proposer receiving its value and the next."))
     retry_ms: float = quantity(100.0, N_("Retry after"), "ms", ge=1, le=60_000,
                                about=N_("A proposer that has not learned a chosen value within this time retries with a higher ballot."))
     backoff_ms: float = quantity(100.0, N_("Backoff"), "ms", ge=0, le=60_000,
-                                 about=N_("Adds a random delay up to this limit, which doubles with each retry, at most six times. 0: a "
-                                          "fixed retry interval."))
+                                 about=N_("Adds a random delay up to this limit. The limit doubles with each retry, at most six times. "
+                                          "0: a fixed retry interval."))
     ask_ms: float = quantity(500.0, N_("Learner poll interval"), "ms", ge=1, le=60_000,
                              about=N_("How often a learner polls the acceptors until it learns the value."))
     faulty: Literal["none", "promise_is_not_persisted", "accepts_below_promise", "ignores_accepted", "adopts_any_value",

@@ -34,9 +34,9 @@ _KEY = Param("key", N_("Key"), "x", pattern="[a-z]{1,10}")
 ACTIONS = (
     ActionSpec("stand", N_("Start an election"), "server", _UP, _NOT_UP, shortcut="e", done=N_("{target} starts an election")),
     ActionSpec("exclude", N_("Remove from the configuration"), "server", (), "", shortcut="-",
-               done=N_("the administrator requests the removal of {target} from the configuration")),
+               done=N_("the admin client requests that {target} be removed from the configuration")),
     ActionSpec("include", N_("Add to the configuration"), "server", (), "", shortcut="+",
-               done=N_("the administrator requests the addition of {target} to the configuration")),
+               done=N_("the admin client requests that {target} be added to the configuration")),
     ActionSpec("write", N_("Write"), "client", _UP, _NOT_UP, (_KEY, Param("value", N_("Value"), "1", pattern=r"[\w.-]{1,20}")), "v",
                N_("{target} writes {key} = {value}")),
     ActionSpec("read", N_("Read"), "client", _UP, _NOT_UP, (_KEY,), "g", N_("{target} reads {key}")),
@@ -47,7 +47,7 @@ def _change(how: str):
     def ask(world, server) -> None:
         administrator = world.of("administrator")[0]
         if administrator.state != "up":
-            raise ActionRefused("target", N_("The administrator is {state}."), state=administrator.state)
+            raise ActionRefused("target", N_("The admin node is {state}."), state=administrator.state)
         world.own_action(administrator, "change", {"how": how, "server": server.id})
 
     return ask
@@ -93,7 +93,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     estimate=estimate,
     parse_estimate=costs.unknown,
     actions=ACTIONS,
-    roles={"server": N_("Server"), "client": N_("Client"), "administrator": N_("Administrator")},
+    roles={"server": N_("Server"), "client": N_("Client"), "administrator": N_("Admin node")},
     sources=(
         "D. Ongaro, J. Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014",
         "D. Ongaro, Consensus: Bridging Theory and Practice, dissertation, Stanford University 2014",

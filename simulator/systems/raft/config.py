@@ -37,8 +37,8 @@ class ReadIndex(Option, title=N_("Read index")):
 
 
 class Lease(Option, title=N_("Lease")):
-    __doc__ = N_("After a round of heartbeats, the leader serves reads locally for as long as no other leader can have been elected. "
-                 "This assumes bounded clock drift.")
+    __doc__ = N_("After a round of heartbeats, the leader serves reads locally until the earliest time at which another leader could be "
+                 "elected. This assumes bounded clock drift.")
 
     name: Literal["lease"] = "lease"
     drift_bound: float = quantity(1.1, N_("Clock drift bound"), ge=1, le=10,
@@ -49,7 +49,7 @@ Reading = Annotated[Union[LogReads, ReadIndex, Lease], Field(discriminator="name
 
 
 class Config(ActorConfig, title=N_("Raft")):
-    __doc__ = N_("Servers that replicate a log, clients that read and write, and an administrator.")
+    __doc__ = N_("Servers that replicate a log, clients that read and write, and an admin client for membership changes.")
 
     servers: int = quantity(5, N_("Servers"), ge=2, le=25, source=PAPER + ", 5.1",
                             about=N_("Servers in the initial configuration. Five servers tolerate two failures."))
@@ -92,7 +92,7 @@ class Config(ActorConfig, title=N_("Raft")):
                                  about=N_("After this time the outcome is unknown: the operation may have taken effect, or may do so "
                                           "later."))
     change_every_s: float | None = quantity(None, N_("Membership change interval"), "s", ge=0.001, le=86_400, about=N_(
-        "How often the administrator removes a server or adds one back. Empty: only on request."))
+        "How often the admin client removes a server or adds one back. Empty: only on request."))
     faulty: Literal["none", *TWINS] = quantity("none", N_("Planted bug"), about=N_("Disables one of the protocol's rules."))
 
     @field_validator("election_timeout_max_ms")

@@ -10,7 +10,8 @@ from simulator.engine.words import N_
 from simulator.systems.raft import log as logs
 from simulator.systems.raft.messages import Entry
 
-MATCH = N_("{node} has entry {index} of term {term}, but its command or preceding entry differs from that seen earlier on a server.")
+MATCH = N_("{node} has entry {index} of term {term}, but an entry with the same index and term had a different command or predecessor "
+           "earlier in the run.")
 APPLIED = N_("{node} applied an entry from term {term} at index {index}, where a different entry (term {other}) had already been applied.")
 
 

@@ -128,13 +128,13 @@ class ClientReply(NamedTuple):
 
 
 class AddServer(NamedTuple):
-    """The administrator's request to add a server to the configuration."""
+    """The admin client's request to add a server to the configuration."""
 
     server: str
 
 
 class RemoveServer(NamedTuple):
-    """The administrator's request to remove a server from the configuration."""
+    """The admin client's request to remove a server from the configuration."""
 
     server: str
 
@@ -149,7 +149,7 @@ class MembershipReply(NamedTuple):
 
 
 class Joining(NamedTuple):
-    """A new server announces itself to the administrator."""
+    """A new server registers with the admin client."""
 
 
 NO_OP = Command("no-op")

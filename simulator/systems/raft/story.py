@@ -22,7 +22,7 @@ STORY: dict[str, tuple[Line, ...]] = {
                       ({"commit_index": ANY}, N_("{node} learns from {src} that entries up to {commit_index} are committed.")),
                       N_("{node} follows {src} in term {term}.")),
     "AppendEntriesReply": (({"commit_index": ANY},
-                            N_("{node} commits up to entry {commit_index}: {src} completes the majority.")),
+                            N_("{node} commits up to entry {commit_index}: with the acknowledgement from {src}, a majority has it.")),
                            ({"success": True}, N_("{src} has replicated {node}'s log up to entry {index}.")),
                            N_("{src}'s log does not match {node}'s, so {node} sends earlier entries.")),
     "InstallSnapshot": (N_("{node} receives a snapshot from {src}."),),
@@ -51,6 +51,6 @@ STORY: dict[str, tuple[Line, ...]] = {
     "catch_up": (N_("{node} checks the new server's catch-up progress."),),
     "change": (N_("{node} requests a membership change."),),
     "add_server": (N_("{node} starts as a new server."),),
-    "include": (N_("The administrator receives a request to add {target}."),),
-    "exclude": (N_("The administrator receives a request to remove {target}."),),
+    "include": (N_("The admin client is instructed to add {target}."),),
+    "exclude": (N_("The admin client is instructed to remove {target}."),),
 }

@@ -60,7 +60,7 @@ from simulator.systems.replicated_log.story import STORY
     ),
     left_out=(
         N_("Metadata log snapshots and controller quorum changes: a controller that has lost its disk never votes again."),
-        N_("Data volume adds no disk time, and affects the network only through message size: records wait only for messages."),
+        N_("Disk I/O time: data volume affects only message size, so records wait only for the network."),
         N_("Records are identified by number only: a batch represents all the records in it."),
         N_("Fetching from the nearest replica, tiered storage, share groups, and multiple disks per broker (JBOD)."),
         N_("Bootstrapping: at the start, clients already know the leaders, all replicas are in sync, and controller-0 is the active "
@@ -70,7 +70,7 @@ from simulator.systems.replicated_log.story import STORY
         N_("Group members choose their own IDs. There is no static membership, no pattern subscription, and no migration between the "
            "two group protocols."),
         N_("Adaptive partitioning: records without a key avoid leaderless partitions, but not slow brokers. The sticky partitioner "
-           "leaves a leaderless partition immediately, whereas Kafka's fills its batch first."),
+           "switches away from a leaderless partition immediately, whereas Kafka fills the batch first."),
         N_("Clock skew and drift affect a node's timers and consumer group sessions. Record timestamps, retention, follower lag, broker "
            "sessions, and request and transaction timeouts use true time."),
     ),

@@ -61,8 +61,8 @@ class Config(ActorConfig, title=N_("Replicated log (Kafka)")):
     network: Legs = Field(default=Legs.model_validate({}), title=N_("Network"), json_schema_extra=CHOICE,
                           description=N_("How messages travel between nodes."))
     every_heartbeat: bool = quantity(False, N_("Send every heartbeat"), only_set=True, about=N_(
-        "When off, broker heartbeats and empty fetches are computed instead of sent while they carry no new information, which is "
-        "faster. With a constant network delay the history is identical."))
+        "When off, broker heartbeats and empty fetches that carry no new information are computed instead of sent, which speeds up the "
+        "simulation. With a constant network delay the history is identical."))
     faulty: Literal["none", *PLANTED_BUGS] = quantity(  # type: ignore[valid-type]
         "none", N_("Planted bug"), about=N_("Disables one of the protocol's rules."))
 

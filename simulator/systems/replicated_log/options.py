@@ -56,13 +56,15 @@ class Brokers(Option, title=N_("Brokers")):
     count: int = quantity(3, N_("Brokers"), ge=1, le=200)
     lag_time_max_s: float = quantity(
         30.0, N_("Maximum replica lag time"), "s", ge=0.01, le=86_400, source=REPLICATION + "replica.lag.time.max.ms",
-        about=N_("A follower that has not caught up within this time is removed from the ISR. The leader checks twice per interval."))
+        about=N_("A follower that has not caught up within this time is removed from the ISR. The leader checks twice in each such "
+                 "period."))
     fetch_wait_ms: float = quantity(500.0, N_("Maximum follower fetch wait"), "ms", ge=1, le=600_000,
                                     source=REPLICATION + "replica.fetch.wait.max.ms")
     heartbeat_s: float = quantity(2.0, N_("Heartbeat interval"), "s", ge=0.01, le=3600, source=KRAFT + "broker.heartbeat.interval.ms")
     session_s: float = quantity(9.0, N_("Broker session timeout"), "s", ge=0.01, le=86_400, source=KRAFT + "broker.session.timeout.ms")
     eligible_leader_replicas: bool = quantity(True, N_("Eligible leader replicas (ELR)"), source="KIP-966; Kafka 4.1", about=N_(
-        "When too few replicas are in sync, the controllers track which others can still become leader without data loss."))
+        "When too few replicas are in sync, the controllers track which replicas outside the ISR can still become leader without data "
+        "loss."))
     balance_s: float | None = quantity(
         300.0, N_("Preferred leader election interval"), "s", ge=0.01, le=86_400,
         source=REPLICATION + "leader.imbalance.check.interval.seconds", about=N_("Empty: only when triggered by an action."))
@@ -90,11 +92,11 @@ class Controllers(Option, title=N_("Controllers")):
     count: int = quantity(3, N_("Controllers"), ge=1, le=9)
     fetch_timeout_s: float = quantity(
         2.0, N_("Quorum fetch timeout"), "s", ge=0.01, le=3600, source=QUORUM + "controller.quorum.fetch.timeout.ms",
-        about=N_("A controller starts an election after this long without hearing from the leader. A leader steps down if no majority "
-                 "has fetched from it for 1.5 times as long."))
+        about=N_("A controller starts an election after this long without hearing from the leader. The leader steps down if a majority "
+                 "has not fetched from it within 1.5 times this timeout."))
     election_timeout_s: float = quantity(
         1.0, N_("Quorum election timeout"), "s", ge=0.01, le=3600, source=QUORUM + "controller.quorum.election.timeout.ms",
-        about=N_("A candidate that has not won retries after one to two times this timeout."))
+        about=N_("A candidate that has not won retries after a random delay of between one and two election timeouts."))
 
 
 class Producers(Option, title=N_("Producers")):

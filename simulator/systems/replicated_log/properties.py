@@ -49,7 +49,7 @@ def one_controller_an_epoch(world: World[Config]) -> Breach | None:
     return Breach(N_("{a} and {b} both lead the controller quorum in epoch {epoch}."), a=other, b=node.id, epoch=node.epoch)
 
 
-@always(N_("A partition's leader is always in the ISR, and its leader epoch never decreases."), watch=("partitions",))
+@always(N_("Leader validity: a partition's leader is always in the ISR, and its leader epoch never decreases."), watch=("partitions",))
 def leaders_are_in_sync(world: World[Config]) -> Breach | None:
     history = history_of(world)
     for partition, state in history.changed(node_as(world, ControllerState).partitions):

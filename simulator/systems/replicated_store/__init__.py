@@ -88,7 +88,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
         N_("Recovery from disk loss: only chain and primary-backup replication restore a replica's keys."),
         N_("Membership changes by joint consensus, and conflict hints for faster log repair."),
         N_("Replication of shards and of the timestamp oracle: a crashed shard blocks its keys, and a crashed oracle blocks all clients."),
-        N_("Virtual nodes and key migration: each key has its own preference list of all replicas."),
+        N_("Virtual nodes and key migration: here each key has its own preference list that covers all replicas."),
     ),
     messages=(*MESSAGES, *TRANSACTIONAL),
     points={"fails": N_("fails at random"), "all_voted_yes": N_("transactions: all participants voted yes, decision not yet logged"),

@@ -23,7 +23,7 @@ def metrics(world) -> list[tuple]:
         ("majority_nines", N_("Majority uptime, in nines"), nines(majority_up(world)), ""),
         ("majority_computed", N_("Majority uptime, predicted from MTBF and MTTR"), computed(world.options), ""),
         ("stale", N_("Stale reads"), stale_reads(world), ""),
-        ("stale_share", N_("Stale fraction of reads after a write"), sum(stale for _age, stale in ages) / len(ages) if ages else None, ""),
+        ("stale_share", N_("Fraction of reads after a write that are stale"), sum(stale for _age, stale in ages) / len(ages) if ages else None, ""),
         ("missed", N_("Reads that violate causality"), counts["missed"] if past(world).ordered else None, ""),
         ("refused", N_("Rejected or timed-out operations"), counts["refused"], ""),
         ("lost", N_("Acknowledged writes missing on a new leader"), len(past(world).lost), ""),

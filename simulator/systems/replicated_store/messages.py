@@ -274,7 +274,7 @@ class Recruit(NamedTuple):
 
 
 class CaughtUp(NamedTuple):
-    """The joining replica has caught up, and further acknowledgements wait for it."""
+    """The joining replica has caught up; from now on, writes wait for its acknowledgement too."""
 
     epoch: int
     replica: str

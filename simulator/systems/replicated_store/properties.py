@@ -16,7 +16,8 @@ IN_FLIGHT_NS = 1_000_000_000
 
 
 @always(N_("No stale reads, in designs that guarantee it. With ABD, the consensus log, synchronous backups or chain replication, a read "
-           "reflects every write and read that completed before it began; with strict quorums (R + W > N), every such write."), watch=("operations", "health"))
+           "reflects every write and read that completed before it began. With strict quorums (R + W > N), it reflects every completed "
+           "write."), watch=("operations", "health"))
 def reads_are_fresh(world):
     if world.operation is None:
         return past(world).look_who_is_up(world)  # for the availability of every design
@@ -158,7 +159,7 @@ def majorities_answer(world):
         return None
     if world.now_ns - fewer_ns < IN_FLIGHT_NS or operation.invoked_ns - fewer_ns < IN_FLIGHT_NS:
         return None  # an answer may have been on its way
-    return Breach(N_("{client} was served, although no majority of the replicas had been up since before its request."), client=operation.client)
+    return Breach(N_("{client} was served, although a majority of the replicas was never up during its request."), client=operation.client)
 
 
 @always(N_("Isolation: transactions show only the anomalies that their level allows. Serializable allows none, snapshot isolation only "

@@ -4,7 +4,7 @@ from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_
 
 HEARD = N_("{node} receives a heartbeat from {src}.")
-FENCED = N_("{src} rejects {node}: there is a newer epoch.")
+FENCED = N_("{src} rejects a request from {node}: there is a newer epoch.")
 
 STORY: dict[str, tuple[Line, ...]] = {
     "think": (N_("{node} starts an operation: {doing}."),),

@@ -16,7 +16,7 @@ TWINS = {
     "vote_is_not_forced": N_("A participant votes yes before logging its vote."),
     "decision_is_not_forced": N_("The coordinator announces its decision before logging it."),
     "decides_when_in_doubt": N_("An in-doubt participant times out and aborts unilaterally."),
-    "presumes_wrongly": N_("A coordinator with no record of a transaction replies with the wrong presumption."),
+    "presumes_wrongly": N_("A coordinator with no record of a transaction presumes the wrong outcome."),
     "forgets_too_early": N_("A coordinator forgets its decision before all participants have acknowledged it."),
     "majority_is_enough": N_("The coordinator commits when more than half of the votes are yes."),
     "recovers_without_locks": N_("After a restart, a participant does not reacquire the locks of its in-doubt transactions."),
@@ -34,7 +34,7 @@ class TwoPhase(Option, title=N_("Two-phase commit")):
                  "transactions with that outcome."))
     cooperative: bool = quantity(
         True, N_("Cooperative termination"), source="P. Bernstein, V. Hadzilacos, N. Goodman, Concurrency Control and Recovery, 1987, 7.4",
-        about=N_("An in-doubt participant also queries the other participants, and any that knows the decision returns it."))
+        about=N_("An in-doubt participant also queries the other participants, in case one of them knows the decision."))
     read_votes: bool = quantity(
         True, N_("Read-only optimisation"), source=R_STAR,
         about=N_('A read-only participant votes "read", releases its locks and skips phase 2.'))
@@ -103,7 +103,7 @@ class Config(ActorConfig, title=N_("Atomic commit")):
     keys: int = quantity(8, N_("Keys per participant"), ge=1, le=100_000, about=N_("Fewer keys mean more lock contention."))
     keys_per_participant: int = quantity(1, N_("Keys per transaction on each participant"), ge=1, le=100)
     read_share: float = quantity(0.0, N_("Read-only fraction"), ge=0, le=1, about=N_(
-        "Fraction of a transaction's participants on which it only reads."))
+        "Fraction of a transaction's participants that are read-only."))
     no_share: float = quantity(0.0, N_("No-vote fraction"), ge=0, le=1, about=N_(
         "Fraction of a transaction's participants that fail to prepare and vote no."))
     locking: Literal["ordered", "timeout"] = quantity(
@@ -133,7 +133,7 @@ class Config(ActorConfig, title=N_("Atomic commit")):
                                     description=N_("Injects random faults while the system runs and repairs each one after a while."))
     faulty: Literal["none", "vote_is_not_forced", "decision_is_not_forced", "decides_when_in_doubt", "presumes_wrongly",
                     "forgets_too_early", "majority_is_enough", "recovers_without_locks"] = quantity(
-        "none", N_("Planted bug"), about=N_("Disables one rule of the protocol, as a bug to find."))
+        "none", N_("Planted bug"), about=N_("Disables one rule of the protocol, so that you can hunt for the bug."))
 
     @field_validator("keys_per_participant")
     @classmethod

@@ -60,5 +60,5 @@ MEASURES = (
 GAUGES = {
     "in_doubt": (N_("In doubt"), "", doubting),
     "waiting": (N_("Waiting for locks"), "", waiting),
-    "oldest_doubt_s": (N_("Oldest in-doubt age"), "s", longest_doubt_s),
+    "oldest_doubt_s": (N_("Age of oldest in-doubt transaction"), "s", longest_doubt_s),
 }

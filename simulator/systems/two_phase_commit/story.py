@@ -3,7 +3,7 @@
 from simulator.engine.narration import ANY, STARTS, STORED, Line
 from simulator.engine.words import N_
 
-AGAIN = N_("{node} resends its message.")
+AGAIN = N_("{node} resends a message.")
 
 STORY: dict[str, tuple[Line, ...]] = {
     STARTS: (({"in_doubt": ANY}, N_("{node} recovers its yes vote on {entry} from its log and is in doubt again.")),

@@ -333,7 +333,7 @@ class RunAdmin(WorkAdmin):
         """The comparison that it is a lane of."""
         return work_actions.linked(run.comparison)
 
-    @admin.display(description=__("load served"), boolean=True)
+    @admin.display(description=__("load sustained"), boolean=True)
     def served(self, run):
         """Whether its load was; unknown for a protocol."""
         return (run.summary or {}).get("served")

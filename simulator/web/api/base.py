@@ -104,7 +104,8 @@ def whole(request: HttpRequest) -> dict:
     return request.data
 
 
-CONFIRM = [OpenApiParameter("confirm", bool, description=N_("Set to true to proceed after a 409 response whose field is confirm."))]
+CONFIRM = [OpenApiParameter("confirm", bool, description=N_("Set to true to proceed after a 409 response that asks for confirmation "
+                                                            "(field: confirm)."))]
 
 
 def confirmed(request: HttpRequest) -> bool:

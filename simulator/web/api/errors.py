@@ -31,8 +31,8 @@ def answer(exception: Exception, context: dict) -> Response | None:
         logger.warning("a service did not respond: %s", exception)
         return said(503, SENTENCES[503])
     if isinstance(exception, NotCompiled):
-        return said(503, _("This is too large to run until the simulation kernel has been compiled, which happens only once. Try again "
-                           "in a few minutes."))
+        return said(503, _("A simulation of this size needs the compiled kernel, which is not ready yet. Compilation happens only once. "
+                           "Try again in a few minutes."))
     if isinstance(exception, RequestDataTooBig):
         return said(413, SENTENCES[413])
     if isinstance(exception, SuspiciousOperation):

@@ -200,7 +200,7 @@ class OlderShape(s.Serializer):
 
     engine_version = s.CharField()
     digest = s.CharField(allow_null=True)
-    same = s.BooleanField(allow_null=True, help_text=N_("Whether this run's trace is identical; null until known."))
+    same = s.BooleanField(allow_null=True, help_text=N_("Whether this run's trace is identical to the earlier run's; null until known."))
     measures = MeasureShape(many=True, help_text=N_("The earlier run's metrics (`before`) next to this run's (`after`)."))
 
 
@@ -231,9 +231,9 @@ class RunShape(s.Serializer):
     lane_title = s.CharField(allow_blank=True)
     digest = s.CharField(allow_null=True)
     summary = Free(allow_null=True)
-    engine_version = s.CharField(help_text=N_("The engine version that computed it. Other versions may produce a different trace."))
-    outdated = s.BooleanField(help_text=N_("Whether an older engine computed it. If so, the current engine computes its exports, and "
-                                           "computes its branches from the start."))
+    engine_version = s.CharField(help_text=N_("The engine version that computed the run. Other versions may produce a different trace."))
+    outdated = s.BooleanField(help_text=N_("Whether the run was computed by an older engine. If so, exports use the current engine, and "
+                                           "branches are recomputed from the start."))
     older = OlderShape(allow_null=True)
     change = ChangeShape(allow_null=True)
     error = s.CharField(allow_null=True)
@@ -303,7 +303,7 @@ class RecordingShape(s.Serializer):
     name = s.CharField()
     rows = s.IntegerField()
     span_ns = s.IntegerField()
-    demand = s.BooleanField(help_text=N_("Whether it also contains service demands."))
+    demand = s.BooleanField(help_text=N_("Whether the recording includes service demands."))
     endpoints = s.ListField(child=s.CharField(), help_text=N_("The requested endpoints, most frequent first."))
     warnings = s.ListField(child=s.CharField())
     refused_total = s.IntegerField()
@@ -319,7 +319,7 @@ class SystemShape(s.Serializer):
     key = s.CharField()
     title = s.CharField()
     summary = s.CharField()
-    schema = Free(help_text=N_("The JSON Schema of its Config."))
+    schema = Free(help_text=N_("The JSON Schema of the system's Config."))
     actions = s.ListField(child=Free())
     roles = Free()
     sources = s.ListField(child=s.CharField())
@@ -343,12 +343,13 @@ class SystemShape(s.Serializer):
     points = s.ListField(child=Free(), help_text=N_("Named crash points."))
     gauges = s.ListField(child=Free())
     wrong = s.ListField(child=s.CharField(), help_text=N_("Keys of the summary metrics that count incorrect responses to clients."))
-    experiments = s.BooleanField(help_text=N_("Whether it supports experiments."))
-    objective = s.BooleanField(help_text=N_("Whether it serves a load that can be measured in experiments and checked against an SLO."))
+    experiments = s.BooleanField(help_text=N_("Whether the system supports experiments."))
+    objective = s.BooleanField(help_text=N_("Whether the system has a request load that can be measured in experiments and checked "
+                                            "against an SLO."))
     studied = s.ListField(child=s.CharField(), help_text=N_("Keys of the summary metrics that experiments estimate for systems without "
-                                                            "such a load."))
-    unjudged = s.CharField(allow_blank=True, help_text=N_("Why its client histories are not checked against consistency models; empty "
-                                                          "if they are."))
+                                                            "a request load."))
+    unjudged = s.CharField(allow_blank=True, help_text=N_("The reason why the system's client histories are not checked against "
+                                                          "consistency models; empty if they are checked."))
     refuses = Free(help_text=N_("Faults that do not apply to this system, each with a reason."))
     nodes = s.ListField(child=Free(), allow_null=True)
     url = s.CharField(help_text=N_("The fidelity sheet."))
@@ -363,7 +364,8 @@ class PreviewShape(s.Serializer):
     rows = s.IntegerField()
     span_ns = s.IntegerField()
     warnings = s.ListField(child=s.CharField())
-    send_to = s.CharField(required=False, help_text=N_("Where to send the file if it describes an architecture instead of being a log."))
+    send_to = s.CharField(required=False, help_text=N_("The URL to send the file to if it describes an architecture rather than a "
+                                                       "request log."))
 
 
 class Index(s.Serializer):

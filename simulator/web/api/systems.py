@@ -31,7 +31,7 @@ class ConfigSchema(Api):
     """The options of a system."""
 
     @operation(
-        N_("The JSON Schema of its Config, with titles, units, bounds, defaults and sources."),
+        N_("The JSON Schema of the system's Config, with titles, units, bounds, defaults and sources."),
         OpenApiTypes.OBJECT)
     def get(self, request, key):
         return Response(known(key)["schema"])

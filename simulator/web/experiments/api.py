@@ -96,7 +96,7 @@ class OneCell(Api):
 class RunCell(Api):
     """Open a cell as a run."""
 
-    @operation(N_("Run one seed of a cell (by default, the worst) and open it at its worst moment."), experiment_shapes.RunAtMoment,
+    @operation(N_("Rerun one seed of a cell (by default, the one with the worst result) and open the run at its worst point."), experiment_shapes.RunAtMoment,
                400, 413, 415, status=201, body=experiment_shapes.CellRun)
     def post(self, request, id, number):
         wanted = checked(experiment_shapes.CellRun, request)

@@ -149,7 +149,7 @@ def _cells(facts: dict) -> SafeString:
     places = [axis["title"] for axis in facts["axes"]] + ([_("Servers")] if facts["sizing"] else [])
     titles = [_("Mean (ms)"), "p50", "p90", "p99", "p99.9", _("Throughput (requests/s)"), _("Goodput (requests/s)"), _("Failed"),
               _("Utilisation"), _("Server-hours")]
-    judged = _("Sufficient") if facts["sizing"] else _("Served")
+    judged = _("Sufficient") if facts["sizing"] else _("Sustained")
     head = format_html_join("", '<th class="{}">{}</th>', (
         *(("text", title) for title in places), ("", _("Seeds")), ("text", judged), *(("", title) for title in titles)))
     probes = {probe["cell"]: probe for size in (facts["answer"] or {}).get("sizes", ()) for probe in size["probes"]}
@@ -243,7 +243,7 @@ def _loads(facts: dict) -> SafeString:
         return mark_safe("")
     axis = facts["axes"][answer["loads"][0]["axis"]]
     lowest = amount(axis["values"][0]["label"], unit_of(axis))
-    columns = [(_("Highest load served"), "largest_served", "served_open"), (_("Knee"), "knee", "knee_open")]
+    columns = [(_("Highest sustained load"), "largest_served", "served_open"), (_("Knee"), "knee", "knee_open")]
     if facts["objective"]:
         columns.insert(1, (_("Highest load that meets the SLO"), "largest_met", "met_open"))
     head = format_html_join("", "<th>{}</th>", ((title,) for title, _name, _open in columns))

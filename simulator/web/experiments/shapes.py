@@ -26,7 +26,7 @@ class SizingWanted(s.Serializer):
                                                            "above 0 and below 1."))
     below_ms = s.FloatField(required=False, help_text=N_("The latency threshold."))
     failure_share = s.FloatField(required=False, help_text=N_("The maximum error rate, at least 0 and below 1."))
-    lost = s.IntegerField(min_value=0, max_value=1000, default=0, help_text=N_("Number of servers that are down throughout."))
+    lost = s.IntegerField(min_value=0, max_value=1000, default=0, help_text=N_("Number of servers that are down for the whole run."))
     largest = s.BooleanField(required=False, help_text=N_("In responses: whether the sizing searches for a load."))
 
 
@@ -43,7 +43,7 @@ class NewExperiment(s.Serializer):
         "Null: estimated by MSER-5 from a pilot run of each cell."))
     axes = AxisWanted(many=True, default=list)
     seeds = s.IntegerField(min_value=2, max_value=1000, required=False, help_text=N_(
-        "Default: 10. For a sizing, the maximum per probe (default: 30)."))
+        "Default: 10. For a sizing, the maximum per tested value (default: 30)."))
     first_seed = s.IntegerField(min_value=0, max_value=2**53 - 1, default=1)
     sizing = SizingWanted(required=False, allow_null=True)
     objective = shapes.Document(required=False, allow_null=True, help_text=shapes.OBJECTIVE)
@@ -244,9 +244,9 @@ class PointShape(s.Serializer):
 
     at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("Null on the compared axis."))
     cells = s.ListField(child=s.IntegerField())
-    served = s.ListField(child=s.IntegerField(), help_text=N_("The axis values that can serve the load."))
-    best = s.IntegerField(allow_null=True, help_text=N_("The served value whose mean latency is significantly lower than that of all "
-                                                        "others."))
+    served = s.ListField(child=s.IntegerField(), help_text=N_("The axis values that can sustain the load."))
+    best = s.IntegerField(allow_null=True, help_text=N_("Among the values that sustain the load, the one whose mean latency is "
+                                                        "significantly lower than that of all others."))
     bests = s.DictField(child=s.IntegerField(allow_null=True), help_text=N_("The best value for each latency metric."))
     pairs = PairShape(many=True)
 
@@ -259,12 +259,12 @@ class LoadShape(s.Serializer):
     largest_stable = s.FloatField(allow_null=True)
     open = s.BooleanField(help_text=N_("Stable up to the highest value tested; the true limit may be higher."))
     largest_served = s.FloatField(allow_null=True)
-    served_open = s.BooleanField(help_text=N_("Served up to the highest value tested; the true limit may be higher."))
+    served_open = s.BooleanField(help_text=N_("Sustained up to the highest value tested; the true limit may be higher."))
     largest_met = s.FloatField(allow_null=True, required=False, help_text=N_(
         "The highest load that meets the SLO. Present only if an SLO is set."))
     met_open = s.BooleanField(required=False)
-    knee = s.FloatField(allow_null=True, help_text=N_("The served load that maximises throughput / mean latency."))
-    knee_open = s.BooleanField(help_text=N_("The highest value tested is still served; the true knee may be higher."))
+    knee = s.FloatField(allow_null=True, help_text=N_("The sustained load that maximises throughput / mean latency."))
+    knee_open = s.BooleanField(help_text=N_("The highest value tested is still sustained; the true knee may be higher."))
     power = s.ListField(child=s.FloatField(allow_null=True))
 
 
@@ -296,7 +296,7 @@ class AnswerShape(s.Serializer):
     sentence = s.CharField()
     sentences = s.DictField(child=s.CharField(), required=False, help_text=N_(
         "The summary sentence for each latency metric or system metric."))
-    served = s.IntegerField(required=False, help_text=N_("Number of cells in which the load is served."))
+    served = s.IntegerField(required=False, help_text=N_("Number of cells in which the load is sustained."))
     broken = s.IntegerField(required=False, help_text=N_("Replications that violated an invariant."))
     compared = s.IntegerField(allow_null=True, required=False, help_text=N_("The axis whose values are compared."))
     measures = s.ListField(child=s.CharField(), required=False)

@@ -49,11 +49,11 @@ class VerdictShape(s.Serializer):
     key = s.CharField(allow_null=True, help_text=N_("The key concerned, if the verdict is about a single key."))
     witness = s.ListField(child=s.IntegerField(), allow_null=True, help_text=N_("Operation IDs in an order that explains all results."))
     conflict = s.ListField(child=s.IntegerField(), allow_null=True, help_text=N_("Operation IDs of the minimal counterexample."))
-    smallest = s.BooleanField(help_text=N_("Whether the conflict is known to be minimal."))
+    smallest = s.BooleanField(help_text=N_("Whether the counterexample is known to be minimal."))
     steps = s.IntegerField(help_text=N_("How many steps the check took."))
     variants = VariantsShape(required=False)
     sources = s.ListField(child=s.IntegerField(), required=False, help_text=N_(
-        "Operations that are in the conflict only because they wrote values read by others in it."))
+        "Operations that are in the counterexample only because they wrote values that its other operations read."))
     stuck = s.IntegerField(required=False, help_text=N_("The operation whose result no order can explain."))
     anomaly = s.CharField(required=False, help_text=N_("For transactions and logs: the name of the anomaly that violates this model."))
     count = s.IntegerField(required=False, help_text=N_("For logs: the number of occurrences."))
@@ -66,8 +66,8 @@ class AnomaliesShape(s.Serializer):
 
     stale = s.ListField(child=s.IntegerField(), help_text=N_("Reads that returned a value overwritten before they began."))
     lost = s.ListField(child=s.IntegerField(), help_text=N_("Writes that were acknowledged but permanently lost."))
-    duplicated = s.ListField(child=s.IntegerField(), help_text=N_("Writes whose value reappeared permanently after a newer value had "
-                                                                  "been read."))
+    duplicated = s.ListField(child=s.IntegerField(), help_text=N_("Writes whose value reappeared, and persisted, after a newer value "
+                                                                  "had been read."))
     unseen = s.ListField(child=s.IntegerField(), required=False, help_text=N_("For logs: the operations that sent an unseen record."))
 
 

@@ -82,7 +82,7 @@ class HuntShape(s.Serializer):
     first = s.DictField(child=FindingShape(), help_text=N_("The earliest violation of each invariant."))
     earliest = FindingShape(many=True)
     worst = WorstShape(allow_null=True)
-    worst_run = s.CharField(allow_null=True, help_text=N_("URL of the worst seed's run, at the time of the violation."))
+    worst_run = s.CharField(allow_null=True, help_text=N_("URL of the failing seed's run, at the time of the violation."))
     shrunk = ShrunkShape(allow_null=True)
     run = s.CharField(allow_null=True, help_text=N_("URL of the minimal schedule's run, at the time of the violation."))
     error = s.CharField(allow_null=True)

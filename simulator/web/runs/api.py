@@ -71,7 +71,7 @@ class OneRun(Api):
     def get(self, request, id):
         return Response(shown.run(lookup.run(id, self.who), self.who))
 
-    @operation(N_("Change its visibility and whether it is exempt from automatic deletion."), shapes.RunShape, 400, 409, 415, body=shapes.Kept, parameters=CONFIRM)
+    @operation(N_("Change the run's visibility and whether it is exempt from automatic deletion."), shapes.RunShape, 400, 409, 415, body=shapes.Kept, parameters=CONFIRM)
     def patch(self, request, id):
         run = lookup.run(id, self.who)
         change(run, checked(shapes.Kept, request), self.who, confirmed(request))

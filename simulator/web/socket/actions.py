@@ -39,5 +39,5 @@ def _shared(runs: list):
     comparisons = {run.comparison for run in runs}
     comparison = comparisons.pop()
     if comparisons or comparison is None or comparison.runs.count() != len(runs):
-        raise Mistake("runs", N_("runs must be one run, or all lanes of one comparison."))
+        raise Mistake("runs", N_("runs must be a single run, or all runs of one comparison."))
     return comparison

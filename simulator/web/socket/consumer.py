@@ -147,7 +147,7 @@ class Socket:
         """Send this Segment first, then what follows."""
         watch = self.watches.get(message.run)
         if watch is None:
-            raise Mistake("run", N_("You are not watching this run. Watch it first."))
+            raise Mistake("run", N_("You are not watching this run. Start watching it first."))
         watch.window.need(message.number)
         self.wake.set()
 

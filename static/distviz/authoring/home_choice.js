@@ -10,7 +10,7 @@ import { BilingualField, toBilingual, isEmpty } from "./texts.js";
 
 const PICTURES = {
   "two-leaders": t("Two leaders"), "lost-write": t("A lost write"), "in-doubt": t("In doubt"),
-  overload: t("Overload"), "lost-rack": t("A lost rack"), "two-answers": t("Conflicting replies"),
+  overload: t("Overload"), "lost-rack": t("Rack failure"), "two-answers": t("Conflicting replies"),
 };
 
 /** `list` with the item at `index` moved by `step`. */

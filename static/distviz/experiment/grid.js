@@ -29,7 +29,7 @@ export function Grid({ experiment, model, measure, setMeasure, chosen, choose })
     <p class="experiment-key"><span class="experiment-key-title">${axes[across].title}${axes[across].unit ? ` (${unitName(axes[across].unit)})` : ""} →</span>
       ${scale.known && html`<span class="experiment-ramp" aria-hidden="true"></span><span>${measure.say(scale.low)} – ${measure.say(scale.high)}</span>`}
       ${!model.studied && html`<span><span class="experiment-sign unstable" aria-hidden="true"></span>${t("unstable: the queues keep growing, so no latency is reported")}</span>`}
-      <span><span class="experiment-sign unserved" aria-hidden="true"></span>${model.studied ? t("a seed violated an invariant") : t("not served: too many requests failed")}</span>
+      <span><span class="experiment-sign unserved" aria-hidden="true"></span>${model.studied ? t("a seed violated an invariant") : t("not sustained: too many requests failed")}</span>
       ${model.studied && html`<span>${t("* some seeds have no value")}</span>`}
       <span><span class="experiment-sign part" aria-hidden="true"></span>${t("some seeds are still running")}</span></p>
   </section>`;
@@ -59,7 +59,7 @@ function Cell({ cell, measure, scale, chosen, choose, spoken, current, place }) 
   const tint = est && est.mean !== null && !unstable ? `color-mix(in srgb, var(--accent) calc(${scale.share(est.mean).toFixed(3)} * var(--tint-most)), var(--surface))` : null;
   const unserved = isFlawed(cell);
   const value = cell.done === 0 ? t("no seeds finished yet") : unstable ? t("unstable") : cellInterval(measure, cell);
-  const words = cell.broken ? t("{value}, invariant violated", { value }) : unserved ? t("{value}, not served", { value }) : value;
+  const words = cell.broken ? t("{value}, invariant violated", { value }) : unserved ? t("{value}, not sustained", { value }) : value;
   const part = cell.done < cell.seeds;
   return html`<td class=${unstable ? "unstable" : unserved ? "unserved" : ""} style=${{ background: tint ?? "" }}>
     <button type="button" id=${`cell-${place}`} tabindex=${current ? "0" : "-1"} aria-pressed=${cell.number === chosen} aria-label=${`${spoken}: ${words}`} title=${`${spoken}: ${words}`} onClick=${() => choose(cell.number)}>

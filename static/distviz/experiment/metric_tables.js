@@ -63,7 +63,7 @@ export function MetricCell({ model, chosen, url, close }) {
   return html`<${CellPanel} model=${model} cell=${cell} close=${close}>
     ${cell.breaches.map(({ property, sentence, seeds }) => html`<p class="note warning" key=${property}>
       ${t("Violated in {count} of {seeds} seeds: {promise}", { count: number(seeds), seeds: number(cell.done), promise: sentence })}</p>`)}
-    ${cell.worst && html`<${OpenRun} cell=${cell} url=${url} label=${t("Open the worst seed on the stage")} about=${worstText(cell.worst)} />`}
+    ${cell.worst && html`<${OpenRun} cell=${cell} url=${url} label=${t("Open the run with the worst result")} about=${worstText(cell.worst)} />`}
     ${cell.done > 0 && html`<dl class="figures">${measures.map((measure) => html`<div class="figure" key=${measure.key}>
       <dt>${measure.title()}</dt><dd>${cellInterval(measure, cell)}</dd></div>`)}</dl>`}
     <p class="quiet-text small">${t("{done} of {seeds} seeds", { done: number(cell.done), seeds: number(cell.seeds) })}</p>

@@ -131,7 +131,7 @@ function SetUp({ form, system }) {
   const changed = !same(form.baseAt("config"), form.get("config"));
   return html`<details class="setup-section" onToggle=${(event) => event.target === event.currentTarget && setOpen(event.target.open)}>
     <summary>${t("Setup shared by all cells")} ${changed && html`<span class="tag plain">${t("changed")}</span>`}</summary>
-    ${open && html`<div class="setup-sheet-part setup-sheet"><p class="field-help experiment-wide">${t("Defaults come from the scenario. The options varied above take their own value in each cell.")}</p>
+    ${open && html`<div class="setup-sheet-part setup-sheet"><p class="field-help experiment-wide">${t("Defaults come from the scenario. The options varied above are set separately for each cell.")}</p>
       ${formOf(system).sections(system.schema, form.baseAt("config")).map((section) => html`<${Section} key=${section.title} form=${form} schema=${system.schema} ...${section} />`)}</div>`}
   </details>`;
 }

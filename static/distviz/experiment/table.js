@@ -31,7 +31,7 @@ export function Tables({ experiment, model, place, setPlace, choose, chosen }) {
         <th scope="col" class="number" title=${t("server-hours per million on-time responses")}>${t("h per million")}</th></tr></thead>
       <tbody>${rows.map((row) => html`<${Row} key=${row.index} ...${{ row, point, choose, chosen }} duration_s=${experiment.duration_ns / 1e9} />`)}</tbody>
     </table></div>
-    <p class="comparison-note">${t("± is the half-width of the 95 % confidence interval across seeds. ★ significantly lower than all other configurations that serve the load (mean and p99). h per million: server-hours per million on-time responses.")}</p>
+    <p class="comparison-note">${t("± is the half-width of the 95 % confidence interval across seeds. ★ significantly lower than all other configurations that sustain the load (mean and p99). h per million: server-hours per million on-time responses.")}</p>
     ${point && rows.length > 1 && html`<${Pairs} rows=${rows} point=${point} measures=${Object.values(PAIRED).map(measureOf)} Cells=${Differences}
       first=${point.bests?.p99_ms ?? point.best ?? rows.find(({ cell }) => cell?.served)?.index ?? 0} />`}
   </section>`;
@@ -46,7 +46,7 @@ function Row({ row, point, choose, chosen, duration_s }) {
   return html`<tr class=${cell.number === chosen ? "chosen" : ""}>
     <th scope="row"><${LineSample} mark=${markOf(index ?? 0)} /> <button type="button" class="link-button" onClick=${() => choose(cell.number)}>${title}</button> ${!unstable && html`<${Tag} cell=${cell} />`}</th>
     ${unstable && html`<td colspan="5" class="experiment-unstable"><span class="tag failed">${t("unstable")}</span></td>`}
-    ${COLUMNS.filter((measure) => !(unstable && measure.latency)).map((measure) => html`<td class="number" key=${measure.key}>${leads(measure) && html`<span class="comparison-star" title=${t("significantly lower than all other configurations that serve the load")}>★ </span>`}${interval(measure, measure.of(cell))}</td>`)}
+    ${COLUMNS.filter((measure) => !(unstable && measure.latency)).map((measure) => html`<td class="number" key=${measure.key}>${leads(measure) && html`<span class="comparison-star" title=${t("significantly lower than all other configurations that sustain the load")}>★ </span>`}${interval(measure, measure.of(cell))}</td>`)}
     <td class="number">${cost === null ? "–" : three(cost)}</td>
   </tr>`;
 }

@@ -92,8 +92,8 @@ export function isLevel(model) {
 /** What a model promises. */
 function meaning(model) {
   return {
-    linearizable: t("Behaves like a single copy, in real-time order."),
-    sequential: t("Behaves like a single copy, in each client's program order."),
+    linearizable: t("Behaves like a single copy of the data, with operations in real-time order."),
+    sequential: t("Behaves like a single copy of the data, with each client's operations in program order."),
     causal: t("A client that sees a write also sees its dependencies."),
     read_your_writes: t("Each client sees its own writes."),
     monotonic_reads: t("A client never reads older data than it has already read."),

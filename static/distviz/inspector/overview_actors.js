@@ -2,7 +2,7 @@
 
 import { moment, number } from "../lib/format.js";
 import { html } from "../lib/html.js";
-import { t } from "../lib/text.js";
+import { t, tn } from "../lib/text.js";
 import { condition } from "../marks/node.js";
 import { fieldWords } from "../marks/value.js";
 import { illsOf, usualHealth } from "../trace/usual.js";
@@ -26,7 +26,7 @@ export function Overview({ desk }) {
       <${Promises} desk=${desk} lane=${lane} index=${index} /></section>`)}
     <${LaneTable} lanes=${lanes} rows=${counters(desk, frames)} caption=${t("Current counters")} />
     <p class="quiet-text small counters-note">${sampled && t("Gauges show the latest sample, taken at {time}.", { time: moment(sampled.gauges_ns, desk.duration_ns) })}
-      ${" "}${t("Pale dots replay messages that have already arrived; they are not in flight.")}</p>
+      ${" "}${t("Pale dots are slow-motion replays of messages that have already arrived; they do not count as in flight.")}</p>
     ${frames.map((frame, index) => frame && html`<${Waiting} key=${index} desk=${desk} frame=${frame} index=${index} title=${titled(t("Awaiting a response"), lanes[index])} />`)}
     ${frames.map((frame, index) => frame && html`<${Nodes} key=${index} desk=${desk} frame=${frame} store=${lanes[index].store} title=${titled(t("Nodes"), lanes[index])} />`)}`;
 }
@@ -42,8 +42,8 @@ function Promises({ desk, lane, index }) {
 }
 
 function tally(count, state) {
-  if (state === "held") return t("{count} holding", { count: number(count) });
-  return state === "reached" ? t("{count} reached", { count: number(count) }) : t("{count} not reached", { count: number(count) });
+  if (state === "held") return tn("{count} invariant holds", "{count} invariants hold", count);
+  return state === "reached" ? tn("{count} coverage check reached", "{count} coverage checks reached", count) : t("{count} not reached", { count: number(count) });
 }
 
 function lostOf({ lost, cut, down, dropped }) {

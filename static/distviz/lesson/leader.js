@@ -47,7 +47,7 @@ export class Leader {
 
   /** Handles a lost connection. */
   lost() {
-    this.lesson.state.value = { ...this.lesson.state.peek(), trouble: t("Connection lost. Your class continues without you, and you will lead again as soon as you reconnect.") };
+    this.lesson.state.value = { ...this.lesson.state.peek(), trouble: t("Connection lost. Students can continue on their own, and the lesson resumes when you reconnect.") };
   }
 
   end() {

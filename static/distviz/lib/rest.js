@@ -72,7 +72,7 @@ export function upload(url, form, { signal, progress = () => {} } = {}) {
 }
 
 function unreachable() {
-  return new Refusal(t("The server could not be reached. Your input has been kept; try again in a moment."));
+  return new Refusal(t("The server could not be reached. Your input has not been lost; try again in a moment."));
 }
 
 function understood(status, text) {

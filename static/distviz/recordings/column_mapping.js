@@ -46,7 +46,7 @@ export function MappingForm({ look, file, titles, wrong, busy, preview, keep }) 
   return html`<form class="panel stack" noValidate onSubmit=${submit} aria-labelledby="mapping-title">
     <h2 id="mapping-title">${t("Import settings")}</h2>
     <${Form} ...${shared} titles=${titles} ask=${setMapping} />
-    <${Select} id="time_is" label=${t("Timestamps mark the")} value=${mapping.time_is ?? "start"} options=${MOMENTS} wrong=${shared.wrongAt("time_is")} pick=${(time_is) => change({ time_is })} />
+    <${Select} id="time_is" label=${t("Timestamp position")} value=${mapping.time_is ?? "start"} options=${MOMENTS} wrong=${shared.wrongAt("time_is")} pick=${(time_is) => change({ time_is })} />
     <div class="field"><label for="mapping-servers">${t("Current number of servers")}</label>
       <input class="input" id="mapping-servers" inputmode="numeric" autocomplete="off" placeholder=${t("unknown")} value=${servers} onInput=${(event) => setServers(event.target.value.trim())}
         aria-invalid=${wrong?.field === "servers" ? "true" : undefined} aria-describedby="mapping-servers-help" />

@@ -48,6 +48,6 @@ function outcomeCell({ ok, fail, latency_ms: latency }) {
 }
 
 function recovery({ recovered_ns: after_ns }) {
-  if (after_ns === null) return t("The system had not recovered by the end of the run: more requests are waiting or failing than at any time without the action.");
-  return t("Time to recovery: {time}. After that, waiting or failing requests never exceed their peak without the action.", { time: span(after_ns) });
+  if (after_ns === null) return t("The system had not recovered by the end of the run: the number of waiting or failing requests is still above the peak of the baseline run (without the action).");
+  return t("Time to recovery: {time}. After that, the number of waiting or failing requests never exceeds the peak of the baseline run (without the action).", { time: span(after_ns) });
 }

@@ -19,7 +19,7 @@ export function Comparison({ lanes, cursor, kernel, system }) {
   const sentence = concluded(lanes, { kernel, system })?.words ?? "";
   const drawn = lanes.map(({ run, title, colour }) => ({ title, colour, histogram: kernel.histogram(run.summary) }));
   return html`<div class="comparison">
-    <p class="comparison-verdict" role="status">${unbroken(sentence) || t("The summary appears when all lanes have finished.")}</p>
+    <p class="comparison-verdict" role="status">${unbroken(sentence) || t("The summary appears when all runs have finished.")}</p>
     <div class="table-wrap" tabindex="0" role="region" aria-label=${t("Differences between the lanes")}>
       <table class="table comparison-table">
         <caption class="visually-hidden">${t("Differences between the lanes; percentages are relative to the first lane.")}</caption>

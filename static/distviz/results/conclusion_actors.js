@@ -15,7 +15,7 @@ export function verdict(lanes, system) {
   const unserved = lanes.filter(({ summary }) => summary.served === false);
   return sentences(
     ...broken.map((lane) => violation(lane, system)), broken.length > 0 && kept.length > 0 && t("No invariant violated in {lanes}.", { lanes: quoted(kept) }),
-    ...wrong, unserved.length > 0 && t("Load not served in {lanes}.", { lanes: quoted(unserved) }), refusals(lanes), answers(lanes), speed(lanes),
+    ...wrong, unserved.length > 0 && t("Load not sustained in {lanes}.", { lanes: quoted(unserved) }), refusals(lanes), answers(lanes), speed(lanes),
     !broken.length && !wrong.length && t("No invariant violated."),
   );
 }
@@ -47,8 +47,8 @@ function violation(lane, system) {
 function answers(lanes) {
   const counts = lanes.map(({ summary }) => summary.operations.ok);
   if (counts.some((count) => count !== counts[0])) return byLane(t("Successful operations"), lanes, (_, at) => number(counts[at]));
-  if (!counts[0] && lanes.some(({ summary: { operations } }) => operations.open + operations.fail + operations.info > 0)) return t("No operation succeeded in any lane.");
-  return counts[0] > 0 ? tn("{count} operation succeeded in each lane.", "{count} operations succeeded in each lane.", counts[0], { count: number(counts[0]) }) : "";
+  if (!counts[0] && lanes.some(({ summary: { operations } }) => operations.open + operations.fail + operations.info > 0)) return t("No operation succeeded in any run.");
+  return counts[0] > 0 ? tn("{count} operation succeeded in each run.", "{count} operations succeeded in each run.", counts[0], { count: number(counts[0]) }) : "";
 }
 
 function speed(lanes) {

@@ -17,7 +17,7 @@ export function Verdict({ lane, kernel, system, open }) {
   const broken = (summary?.breaches ?? lane.store.segments().flatMap(({ tables }) => tables.breaches ?? [])).length > 0;
   const worst = worstOf(lane, { kernel, system });
   const failed = worst?.tone === "failed";
-  const unserved = summary?.served === false && t("Load not served.");
+  const unserved = summary?.served === false && t("Load not sustained.");
   const trouble = failed || !unserved ? worstWords(worst) : unserved;
   const words = broken ? sentences(verdictWords(lane, system), failed && trouble) : sentences(trouble, verdictWords(lane, system));
   return html`<section class="verdict" aria-label=${t("Verdict")}>

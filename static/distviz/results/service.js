@@ -35,5 +35,5 @@ function gracefulStop(stop) {
 
 function legacyText({ stable, stability, ok, failed }, served) {
   if (served || !stable) return stability;
-  return tn("Load not served: {count} request ({share}) did not succeed.", "Load not served: {count} requests ({share}) did not succeed.", failed, { count: number(failed), share: percent(failed / Math.max(1, ok + failed), 2) });
+  return tn("Load not sustained: {count} request ({share}) did not succeed.", "Load not sustained: {count} requests ({share}) did not succeed.", failed, { count: number(failed), share: percent(failed / Math.max(1, ok + failed), 2) });
 }

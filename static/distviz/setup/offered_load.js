@@ -13,7 +13,7 @@ export function Load({ config, recordings }) {
   const tone = share >= 1 ? "failed" : share > 0.9 || slowest > 1 ? "unknown" : "ok";
   const why = t("{rate} requests/s × {mean} ms each, on the equivalent of {capacity} servers.", { rate: three(rate_per_s), mean: three(mean_ms), capacity: number(capacity, 2) });
   const warning = share >= 1 ? t("This exceeds their capacity: queues will keep growing while the load lasts.")
-    : slowest > 1 ? t("With an even split, the slowest server would receive {times} times its capacity.", { times: three(slowest) }) : "";
+    : slowest > 1 ? t("With an even split, the load on the slowest server would be {times} times its capacity.", { times: three(slowest) }) : "";
   return html`<div class="load">
     <span>${t("Offered load")}</span>
     <div class="load-bar ${tone}" aria-hidden="true"><span style=${{ width: `${Math.min(100, 100 * share)}%` }}></span></div>

@@ -10,7 +10,7 @@ import { sloProblems } from "./objective.js";
 export const FRAME = {
   duration_s: { type: "number", title: t("Duration"), unit: "s", minimum: 0.001, maximum: 7776000, default: 60, description: t("How much simulated time the run covers.") },
   warm_up_s: { type: "number", title: t("Warm-up"), unit: "s", minimum: 0, maximum: 7776000, default: 0, description: t("Statistics exclude requests sent before this time, while the queues are still filling.") },
-  seed: { type: "integer", title: t("Seed"), unit: "", minimum: 0, maximum: 2 ** 53 - 1, default: 1, description: t("The same seed produces the same arrivals, service demands and run on every machine. A different seed produces different ones.") },
+  seed: { type: "integer", title: t("Seed"), unit: "", minimum: 0, maximum: 2 ** 53 - 1, default: 1, description: t("The same seed produces the same arrivals, service demands and results on every machine. Change the seed to get a different run.") },
 };
 
 /** `document` with every default of its system spelled out. */

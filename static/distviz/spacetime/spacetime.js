@@ -30,7 +30,7 @@ export function Spacetime({ desk }) {
     <div class="spacetime-paper">
       <${Heads} desk=${desk} view=${state.view} seen=${seen} />
       <div class="spacetime-canvas" ref=${box} role="application" tabindex="0" ...${hands}
-        aria-label=${t("Space-time diagram. The arrow keys move through time, plus and minus zoom, comma and full stop select the previous and the next message, Enter opens its menu.")}>
+        aria-label=${t("Space-time diagram. Arrow keys: move through time. Plus and minus: zoom. Comma and full stop: select the previous or next message. Enter: open the message's menu.")}>
         <canvas aria-hidden="true"></canvas><canvas aria-hidden="true"></canvas><${CursorLine} />
         <${Tip} tip=${tip} desk=${desk} diagram=${diagram} box=${box} />
         <${Count} diagram=${diagram} seen=${seen} />
@@ -46,7 +46,7 @@ function Count({ diagram, seen }) {
   const { scene, look } = diagram;
   if (!look || look.model.parts.length === 0) return html`<p class="lane-hint" role="status">${t("Waiting for the run's first data…")}</p>`;
   if (!scene.dense) return null;
-  return html`<p class="spacetime-count">${t("{count} messages in view, shown as density bands: sent before each process line, received after it. Zoom in to see individual messages.", { count: number(scene.messages) })}</p>`;
+  return html`<p class="spacetime-count">${t("{count} messages in view, shown as density bands: sent messages on one side of each process line, received messages on the other. Zoom in to see individual messages.", { count: number(scene.messages) })}</p>`;
 }
 
 /** What is chosen, in words, for those who do not see the picture. */

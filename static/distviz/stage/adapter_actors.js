@@ -88,7 +88,7 @@ export const actors = {
   findings,
   workload,
   figures,
-  note: () => t("★ marks the best value in each row; percentages are relative to the first lane. All lanes use the same seed, clients and actions. Each lane is a single run, so small differences may be noise."),
+  note: () => t("★ marks the best value in each row; percentages are relative to the first lane. All lanes use the same seed, clients and actions. Each configuration is run only once, so small differences may be noise."),
   signs: () => [
     ["out", t("a message in flight; its colour shows its ballot or term")],
     ["failed", t("a lost message")],

@@ -64,7 +64,7 @@ export function comparisonStatus(lanes, t_ns, desk) {
   if (states.includes(null)) return null;
   const worst = states.reduce((found, state) => (state.level > found.level ? state : found));
   const figures = desk.kernel.figures(lanes, t_ns);
-  if (worst.level === HEALTHY) return { tone: worst.tone, words: sentences(t("All lanes are healthy."), figures) };
+  if (worst.level === HEALTHY) return { tone: worst.tone, words: sentences(t("All runs are healthy."), figures) };
   const where = (fits) => lanes.filter((_, index) => fits(states[index]));
   const others = states.filter(({ words }) => words !== worst.words);
   const rest = [...new Set(others.map(({ label }) => label))].map((label) =>

@@ -62,7 +62,7 @@ FACTS = {
     "No read shows this, but the opposite order is impossible too.":
         lambda one, other, key, value, old, everybody, **_: old in one.wrote(key) and value in other.wrote(key) and not any(
             old in read and value in read for raw in everybody for read in raw.reads(key) if raw not in (one, other)),
-    "{one} read {key} without seeing {value} (written by {other}) and then wrote {old}, which must come first unless an update was lost.":
+    "{one} read {key} without seeing {value} (written by {other}) and then wrote {old}. That write must come first, or an update was lost.":
         lambda one, other, key, value, old, **_:
             old in one.wrote(key) and value in other.wrote(key) and any(value not in read for read in one.reads(key)),
     "{reader} read {value} from {key}, but that value was never written.":
@@ -77,7 +77,7 @@ FACTS = {
         lambda reader, writer, key, value, last, **_:
             any(read[-1:] == [value] or reader.wrote(key) for read in reader.reads(key) if value in read)
             and value in writer.wrote(key)[:-1] and last == writer.wrote(key)[-1],
-    "{reader} read {value} from {key}, a value that it only wrote later.":
+    "{reader} read {value} from {key} before writing that value itself.":
         lambda reader, key, value, **_: reader.saw(key, value) and value in reader.wrote(key),
     "{reader} found {value} twice in {key}, but {writer} appended it once.":
         lambda reader, writer, key, value, **_:

@@ -38,7 +38,7 @@ def build(servers, weight, params, key):
     title=N_("Maglev"),
     family=N_("Client affinity"),
     description=N_("Consistent hashing with a lookup table: the hash of the client address selects an entry. Servers fill the table in "
-                   "turn, so their shares are nearly equal. Adding or removing a server remaps few other clients."),
+                   "turn, so their shares are nearly equal. Adding or removing a server remaps few clients between the other servers."),
     source=EISENBUD,
     build=build,
     params=lambda config: (config.table_size,),

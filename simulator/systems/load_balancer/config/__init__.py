@@ -148,7 +148,7 @@ class Config(Option, title=N_("Load balancer")):
         None, N_("Graceful stop"), "s", ge=0, le=86_400, source="Grafana k6, Scenarios, Graceful stop, gracefulStop", only_set=True,
         about=N_("At the end of the run, no new requests are sent and in-flight requests get up to this long to finish. They count "
                  "towards outcomes and latencies; rates, utilisation and stability cover only the run's duration. Has no effect with "
-                 "closed-loop clients or during an attack. Empty: they remain unfinished."))
+                 "closed-loop clients or during an attack. Empty: in-flight requests remain unfinished."))
     detection_ms: float = quantity(
         500.0, N_("Detection time"), "ms", ge=0, le=3_600_000, source=CHOSEN,
         about=N_("How long the balancer takes to remove a crashed server from rotation, and to add it back after a restart."))

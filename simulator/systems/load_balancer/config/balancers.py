@@ -29,7 +29,7 @@ class Layer7(Option, title=N_("Software, layer 7")):
     handshake_ms: float = quantity(0.0, N_("CPU time per TLS handshake"), "ms", ge=0, le=60_000,
                                    about=N_("Per new client connection. 0: no TLS."))
     keep_alive_s: float = quantity(75.0, N_("Keep-alive"), "s", ge=0, le=86_400, source=NGINX_CORE,
-                                   about=N_("How long a client's connection stays open after its last request."))
+                                   about=N_("Idle timeout: how long a client's connection stays open after its last request."))
     authentication_ms: float = quantity(0.0, N_("CPU time for authentication"), "ms", ge=0, le=60_000, about=N_("Per request."))
     connections: int | None = quantity(
         None, N_("Connections per server"), ge=1, le=1_000_000, source="HAProxy 3.0, Configuration manual, 5.2, maxconn",
@@ -131,8 +131,8 @@ class Balancers(Option, title=N_("Balancers")):
         labels={"in_turn": N_("Round robin"), "at_random": N_("Random"), "by_source": N_("By source"), "dns": N_("DNS"),
                 "anycast": N_("Anycast")},
         about=N_("How requests are assigned to balancers: round robin, at random, or by source (always the same balancer, even when it "
-                 "is down). With DNS, a client caches the record for its TTL. With anycast, it reaches the nearest balancer that is "
-                 "announced."))
+                 "is down). With DNS, a client caches the record for its TTL. With anycast, it reaches the nearest balancer whose route "
+                 "is advertised."))
     ttl_s: float = quantity(60.0, N_("DNS TTL"), "s", ge=0, le=86_400,
                             source="Amazon Route 53, FAQs, DNS failover: fixed for alias records of Elastic Load Balancing")
     notice_s: float = quantity(90.0, N_("Balancer failure detection time"), "s", ge=0, le=86_400,

@@ -23,16 +23,16 @@ class HealthChecks(Option, title=N_("Health checks")):
 
     on: bool = quantity(False, N_("Health checks"), about=N_("Enables active health checks."))
     interval_ms: float = quantity(2000.0, N_("Interval"), "ms", ge=1, le=86_400_000, source=f"{HAPROXY_SERVER}, inter",
-                                  about=N_("Time between two checks of the same server."))
-    timeout_ms: float = quantity(2000.0, N_("Check timeout"), "ms", ge=0.001, le=86_400_000, source=f"{HAPROXY_SERVER}, inter",
-                                 about=N_("A check fails if there is no response within this time. Must not exceed the interval."))
+                                  about=N_("Time between two health checks of the same server."))
+    timeout_ms: float = quantity(2000.0, N_("Health check timeout"), "ms", ge=0.001, le=86_400_000, source=f"{HAPROXY_SERVER}, inter",
+                                 about=N_("A health check fails if there is no response within this time. Must not exceed the interval."))
     rise: int = quantity(2, N_("Healthy threshold (rise)"), ge=1, le=1000, source=f"{HAPROXY_SERVER}, rise",
-                         about=N_("Consecutive successful checks needed to put a server back in rotation."))
+                         about=N_("Consecutive successful health checks needed to put a server back in rotation."))
     fall: int = quantity(3, N_("Unhealthy threshold (fall)"), ge=1, le=1000, source=f"{HAPROXY_SERVER}, fall",
-                         about=N_("Consecutive failed checks needed to take a server out of rotation."))
-    answer_ms: float = quantity(0.0, N_("Check service time"), "ms", ge=0, le=3_600_000,
-                                about=N_("Time that a server with speed 1 needs to process a check, bypassing its queue; slower servers "
-                                         "take longer. 0: a running server always responds, however slow it is."))
+                         about=N_("Consecutive failed health checks needed to take a server out of rotation."))
+    answer_ms: float = quantity(0.0, N_("Health check service time"), "ms", ge=0, le=3_600_000,
+                                about=N_("Time that a server with speed 1 needs to process a health check, bypassing its queue; slower "
+                                         "servers take longer. 0: a running server always responds, however slow it is."))
 
     @model_validator(mode="before")
     @classmethod
@@ -46,7 +46,7 @@ class HealthChecks(Option, title=N_("Health checks")):
     @classmethod
     def _one_check_at_a_time(cls, timeout: float, info) -> float:
         if timeout > info.data.get("interval_ms", timeout):
-            raise ValueError(N_("The check timeout must not exceed the interval."))
+            raise ValueError(N_("The health check timeout must not exceed the interval."))
         return timeout
 
 
@@ -60,12 +60,12 @@ class Outliers(Option, title=N_("Outlier ejection")):
     interval_ms: float = quantity(10_000.0, N_("Interval"), "ms", ge=1, le=86_400_000, source=f"{ENVOY_OUTLIERS}, interval",
                                   about=N_("How often success rates are compared and expired ejections are lifted."))
     base_ejection_ms: float = quantity(30_000.0, N_("Base ejection time"), "ms", ge=1, le=86_400_000, source=f"{ENVOY_OUTLIERS}, base_ejection_time",
-                                       about=N_("Multiplied by the number of recent ejections."))
+                                       about=N_("An ejection lasts this long, multiplied by the server's number of recent ejections."))
     max_ejection_ms: float = quantity(300_000.0, N_("Maximum ejection time"), "ms", ge=1, le=86_400_000,
                                       source=f"{ENVOY_OUTLIERS}, max_ejection_time")
     max_ejection_share: float = quantity(0.1, N_("Maximum ejected fraction"), ge=0, le=1, source=f"{ENVOY_OUTLIERS}, max_ejection_percent",
-                                         about=N_("The fraction of servers that can be ejected at the same time. At 10 %, a pool of "
-                                                  "nine never ejects a server."))
+                                         about=N_("The fraction of servers that can be ejected at the same time. At 10 %, no server is "
+                                                  "ever ejected from a pool of nine."))
     always_one: bool = quantity(False, N_("Always allow one ejection"), source=f"{ENVOY_OUTLIERS}, always_eject_one_host", only_set=True,
                                 about=N_("Allows one server to be ejected regardless of the maximum ejected fraction."))
     success_rate: bool = quantity(True, N_("Success rate"), source=f"{ENVOY_OUTLIERS}, enforcing_success_rate",
@@ -119,7 +119,7 @@ class Zones(Option, title=N_("Zones")):
                                about=N_("Extra one-way delay between a balancer and a server in different zones."))
     routing: Literal["any", "local", "aware"] = quantity(
         "any", N_("Zone routing"), source=ENVOY_ZONES,
-        labels={"any": N_("Any"), "local": N_("Local zone, while it has servers"), "aware": N_("Local zone, up to its capacity")},
+        labels={"any": N_("Any"), "local": N_("Local zone, if it has available servers"), "aware": N_("Local zone, up to its capacity")},
         about=N_("Which zone a balancer sends requests to. The last option keeps all zones equally loaded, like Envoy's zone-aware "
                  "routing. Table-based strategies and request classes with their own servers ignore zones."))
     min_cluster_size: int = quantity(6, N_("Minimum servers"), ge=1, le=1000, source=f"{ENVOY_ZONES}, min_cluster_size",

@@ -72,4 +72,4 @@ class WarmUp(Option, title=N_("Warm-up")):
 
     factor: float = quantity(1.0, N_("Cold-start slowdown"), ge=1, le=1000, about=N_("1: no slowdown."))
     time_s: float = quantity(10.0, N_("Warm-up time"), "s", ge=0.001, le=86_400,
-                             about=N_("The factor falls to 1 in ten equal steps."))
+                             about=N_("The slowdown factor falls to 1 in ten equal steps over this time."))

@@ -39,8 +39,8 @@ class Consumers(Option, title=N_("Consumers")):
     fetch_wait_ms: float = quantity(500.0, N_("Maximum fetch wait"), "ms", ge=1, le=600_000, source=CONSUMER + ", fetch.max.wait.ms")
     commit: Literal["after", "before"] = quantity("after", N_("Commit offsets"), labels={
         "after": N_("after processing"), "before": N_("before processing")}, about=N_(
-        "Committing after processing is at-least-once: a crash causes reprocessing. Committing before is at-most-once: a crash skips "
-        "records."))
+        "Committing after processing gives at-least-once semantics: a crash causes reprocessing. Committing first gives at-most-once: a "
+        "crash can skip records."))
     commit_s: float = quantity(5.0, N_("Commit interval"), "s", ge=0, le=86_400, source=CONSUMER + ", auto.commit.interval.ms",
                                about=N_("0: commit on every poll."))
     isolation: Literal["read_uncommitted", "read_committed"] = quantity(

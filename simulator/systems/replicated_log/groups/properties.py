@@ -59,7 +59,7 @@ def nothing_passed_over(world: World[Config]) -> Breach | None:
     if missed is None:
         return None
     group, partition, batch = missed
-    return Breach(N_("{node} continues in {partition}, although no member of {group} has processed {batch}."),
+    return Breach(N_("{node} reads past {batch} in {partition}, although no member of {group} has processed it."),
                   node=world.node.id, partition=partition, group=group, batch=batch)
 
 

@@ -42,8 +42,8 @@ class Dynamo(Option, title=N_("Dynamo (eventual)")):
         about=N_("How concurrent writes to the same key are reconciled."))
     fan_out: Literal["all", "quorum"] = quantity("all", N_("Send requests to"), labels={
         "all": N_("all owners (first responses count)"), "quorum": N_("only R or W owners")}, source=DYNAMO + ", 4.5",
-        about=N_("Whether an operation goes to all owners of the key or only to W or R of them: the closest, or different ones each "
-                 "time with roaming sessions."))
+        about=N_("Whether an operation goes to all owners of the key or only to W or R of them. In the second case the client picks the "
+                 "closest owners, or different ones each time if sessions roam."))
     sloppy: bool = quantity(True, N_("Sloppy quorum"), source=DYNAMO + ", 4.6", about=N_(
         "Other replicas substitute for owners that do not respond, and store their writes as hints."))
     patience_ms: float = quantity(50.0, N_("Delay before using fallback replicas"), "ms", ge=0.1, le=3_600_000)
@@ -51,8 +51,8 @@ class Dynamo(Option, title=N_("Dynamo (eventual)")):
                                         about=N_("Empty: hinted handoff is disabled and hints are never delivered."))
     read_repair: bool = quantity(True, N_("Read repair"), source=DYNAMO + ", 5", about=N_(
         "After a read, the client sends the latest version to replicas that returned a stale one."))
-    anti_entropy_s: float | None = quantity(5.0, N_("Anti-entropy period"), "s", ge=0.01, le=86_400, source=DYNAMO + ", 4.7", about=N_(
-        "In each period a replica compares its Merkle tree with that of every other replica. Empty: never."))
+    anti_entropy_s: float | None = quantity(5.0, N_("Anti-entropy interval"), "s", ge=0.01, le=86_400, source=DYNAMO + ", 4.7", about=N_(
+        "How often a replica compares its Merkle tree with that of every other replica. Empty: never."))
 
     @field_validator("w", "r")
     @classmethod

@@ -33,7 +33,7 @@ class Transactional(Option, title=N_("Transactions")):
     vote_timeout_ms: float = quantity(300.0, N_("Vote timeout"), "ms", ge=1, le=3_600_000,
                                       about=N_("If votes are still missing after this time, the transaction is aborted."))
     doubt_ms: float = quantity(200.0, N_("Decision resend interval"), "ms", ge=1, le=3_600_000, about=N_(
-        "After the same interval, a replica that voted yes and has no decision yet requests it."))
+        "After the same interval, a replica that voted yes and is still in doubt requests the decision."))
 
 
 @design(

@@ -23,7 +23,7 @@ ANOMALIES = {
     "aborted_read": N_("{transactions}: the second read a value that the first wrote but did not commit."),
     "circle": N_("{transactions}: each read or overwrote another's write, forming a cycle."),
     "lost_update": N_("{transactions}: both read the same version and overwrote it, so one update is lost."),
-    "read_skew": N_("{transactions}: one missed another's write, although its dependencies index it after that transaction."),
+    "read_skew": N_("{transactions}: one missed another's write, although its dependencies place it after that transaction."),
     "write_skew": N_("{transactions}: each read data that another then overwrote, so no serial order exists."),
     "long_fork": N_("{transactions}: they observed other transactions' writes in contradictory orders."),
 }

@@ -141,5 +141,5 @@ WORKLOADS = {
     "registers": Workload(N_("Registers: reads and overwrites"), _registers, _all),
     "lists": Workload(N_("Lists: reads and appends"), _lists, _all, lists=True),
     "transfers": Workload(N_("Bank: transfers without overdrafts"), _transfers, _covered, lists=True),
-    "on_call": Workload(N_("On-call doctors: leave only if the other stays"), _on_call, _one_stays_on_call),
+    "on_call": Workload(N_("On-call doctors: one must stay on call"), _on_call, _one_stays_on_call),
 }

@@ -44,7 +44,7 @@ DESIGN = Design(
            "regions as in table 1 of the paper."),
         N_("GFS: chunk versions, incremented before each lease to detect stale replicas; lazy garbage collection of stale replicas and "
            "deleted files."),
-        N_("GFS: prioritised, throttled cloning of under-replicated chunks, at a version that has no primary."),
+        N_("GFS: prioritised, throttled cloning of under-replicated chunks, using a chunk version for which no lease is granted."),
     ),
     left_out=(
         N_("GFS: snapshots, shadow masters, replication of the master's log, namespace locks, checksums and rebalancing."),

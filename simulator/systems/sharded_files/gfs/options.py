@@ -33,7 +33,7 @@ class Gfs(Option, title=N_("GFS: leases and record append")):
                                         "retention."))
     keep_deleted_s: float = quantity(259_200.0, N_("Deleted file retention"), "s", ge=0, le=7_776_000, source=PAPER + ", 4.4.1: three days")
     report_at_most: int = quantity(100, N_("Maximum chunks per heartbeat"), ge=1, le=100_000,
-                                   about=N_("Each heartbeat reports some of the chunks in turn; those that belong to no file are "
+                                   about=N_("Heartbeats report the chunks in batches, in rotation. Chunks that belong to no file are "
                                             "garbage-collected."))
     clones_at_most: int = quantity(4, N_("Concurrent clones"), ge=1, le=1000, about=N_(
         "Cluster-wide limit, with at most one clone from each chunkserver."))

@@ -47,7 +47,7 @@ def one_order(world):
         return None
     handle, piece, _version = node.stored
     if past.ordered.setdefault((handle, piece.number), piece) != piece:
-        return Breach(N_("{node} applied a different mutation from the other replicas as number {number} of chunk {chunk}."),
+        return Breach(N_("{node} and the other replicas applied different mutations with serial number {number} to chunk {chunk}."),
                       node=node.id, number=piece.number[1], chunk=handle)
     before = past.last.get((node.id, handle), (0, 0))
     past.last[node.id, handle] = piece.number

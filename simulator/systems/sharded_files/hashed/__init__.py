@@ -37,14 +37,14 @@ def retire(world, node) -> None:
     """The administrator is asked to let a data node leave."""
     administrator = world.of("administrator")[0]
     if administrator.state != "up":
-        raise ActionRefused("target", N_("The administrator is {state}."), state=administrator.state)
+        raise ActionRefused("target", N_("The admin node is {state}."), state=administrator.state)
     world.own_action(administrator, "retire", {"node": node.id})
 
 
 DESIGN = Design(
     order=20, options=Hashed, cast=cast, estimate=estimate, messages=MESSAGES, timers=("alive", "watch", "repeat", "part", "through", "retry"),
     properties=PROPERTIES, twins=TWINS, gauges=GAUGES, metrics=metrics, measures=MEASURES,
-    roles={"data_node": N_("DataNode"), "administrator": N_("Administrator")},
+    roles={"data_node": N_("DataNode"), "administrator": N_("Admin node")},
     sources=(
         "D. Karger et al., Consistent hashing and random trees, STOC 1997",
         "D. Thaler, C. Ravishankar, Using name-based mappings to increase hit rates, IEEE/ACM ToN 6(1), 1998",
@@ -60,7 +60,7 @@ DESIGN = Design(
         N_("Hash sharding: writes go to all owners of a shard; dead nodes are replaced and their shards re-replicated."),
     ),
     left_out=(
-        N_("Hash sharding: a replicated administrator. Here it is a single node, off the data path."),
+        N_("Hash sharding: a replicated control plane. Here it is a single admin node, off the data path."),
         N_("Hash sharding: network and disk contention between transfers; a node with a full disk still accepts data."),
         N_("Hash sharding: a replaced node may serve stale reads until it learns that it was replaced."),
     ),

@@ -39,7 +39,7 @@ class Record(NamedTuple):
 
 
 class Members(NamedTuple):
-    """The administrator announces the cluster membership, and resends it until it is acknowledged."""
+    """The admin node announces the cluster membership, and resends it until it is acknowledged."""
 
     membership: Membership
 
@@ -53,11 +53,11 @@ class MembersKnown(NamedTuple):
 
 
 class Admission(NamedTuple):
-    """A node that is in no layout requests to join the cluster."""
+    """A node that is not in any layout requests to join the cluster."""
 
 
 class Alive(NamedTuple):
-    """A DataNode's heartbeat to the administrator."""
+    """A DataNode's heartbeat to the admin node."""
 
     edition: int
 

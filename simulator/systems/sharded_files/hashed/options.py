@@ -43,8 +43,8 @@ class Ranges(Option, title=N_("Ranges")):
 
 
 class Jump(Option, title=N_("Jump hash")):
-    __doc__ = N_("Jump consistent hash moves as few shards as possible to a new node. Only the last node in the list can leave without "
-                 "another taking its position.")
+    __doc__ = N_("Jump consistent hash moves as few shards as possible to a new node. If a node other than the last one in the list "
+                 "leaves, another must take its position.")
 
     name: Literal["jump"] = "jump"
 
@@ -68,5 +68,5 @@ class Hashed(Option, title=N_("Hash sharding (no NameNode)")):
     alive_ms: float = quantity(1000.0, N_("Heartbeat interval"), "ms", ge=1, le=3_600_000)
     dead_after_s: float = quantity(30.0, N_("Declared dead after"), "s", ge=0.001, le=86_400)
     gives_up: bool = quantity(True, N_("Replace dead nodes"), about=N_(
-        "The administrator removes dead nodes from the list so that their shards are re-replicated. It removes fewer nodes at a time "
-        "than there are replicas."))
+        "The admin node removes dead nodes from the list so that their shards are re-replicated. The number removed at once stays below "
+        "the replication factor."))

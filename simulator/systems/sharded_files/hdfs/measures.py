@@ -75,7 +75,7 @@ def metrics(world) -> list[tuple]:
         ("lost", N_("Lost blocks at the end (NameNode's view)"), lost(world), ""),
         ("unavailable", N_("Unavailable blocks at the end"), unavailable(world), ""),
         ("most_under_replicated", N_("Under-replicated, peak (NameNode's view)"), health(world).peak, ""),
-        ("safe_mode", N_("Blocks unreported in safe mode at the end"), name.awaited_blocks() if name.safe_mode else None, ""),
+        ("safe_mode", N_("Unreported blocks at the end (safe mode)"), name.awaited_blocks() if name.safe_mode else None, ""),
         ("healthy_s", N_("Longest time to full replication"), healthy_ns / S if healthy_ns is not None else None, "s"),
         ("moved_gb", N_("Data copied between DataNodes"), round(moved_mb(world) / 1000, 6), "GB"),
         ("spread", N_("Disk usage imbalance between nodes"), spread(world), ""),

@@ -56,8 +56,8 @@ class Hdfs(Option, title=N_("HDFS: NameNode and blocks")):
         "HDFS sends 64 kB packets. Here a block is sent in this many packets, with proportional transfer times."))
     heartbeat_s: float = quantity(3.0, N_("Heartbeat interval"), "s", ge=0.001, le=3600, source=XML + "dfs.heartbeat.interval: 3 s")
     recheck_s: float = quantity(300.0, N_("Recheck interval"), "s", ge=0, le=86_400, source=XML + "dfs.namenode.heartbeat.recheck-interval: 300 s",
-                                about=N_("A DataNode is declared dead after twice this interval plus ten heartbeat intervals without a "
-                                         "heartbeat."))
+                                about=N_("A DataNode is declared dead if it sends no heartbeat for twice this interval plus ten "
+                                         "heartbeat intervals."))
     stale_s: float = quantity(30.0, N_("Stale after"), "s", ge=0.001, le=86_400, source=XML + "dfs.namenode.stale.datanode.interval: 30 s")
     heartbeats: Literal["single", "aggregated"] = quantity(
         "single", N_("Heartbeat simulation"), labels={"single": N_("Individual messages"), "aggregated": N_("Computed when nothing has changed")},

@@ -8,7 +8,7 @@ from simulator.systems.sharded_files.hdfs.history import past, told
 CHANGES = ("create", "write", "append", "delete")
 
 
-@always(N_("Durability: no acknowledged block is lost as long as fewer nodes fail than it has replicas."), watch=("_news", "health", "operations"))
+@always(N_("Durability: no acknowledged block is lost while the number of failed nodes is below its replica count."), watch=("_news", "health", "operations"))
 def nothing_acknowledged_is_lost(world):
     """Failed: removed, or damaged by an Action. Crashed nodes come back with their disks."""
     found, node = told(world), world.node

@@ -85,25 +85,25 @@ function backlog(store, t_ns, { at, count }, saturated, depth) {
     : tn("{count} request is queued at {at}", "{count} requests are queued at {at}", count, values);
   const fact = !working ? queued
     : saturated.component === at && at.kind !== "queue" ? tn("{at} is saturated, with {count} request queued", "{at} is saturated, with {count} requests queued", count, values)
-      : [t("{component} is saturated", values), at.kind === "service" ? t("{queued}, whose threads are blocked on it", { queued }) : queued].join(t("; "));
+      : [t("{component} is saturated", values), at.kind === "service" ? t("{queued}, whose threads are blocked on downstream calls", { queued }) : queued].join(t("; "));
   return finding(growing ? FAILED : DEGRADED, fact, { isCause: true, label: growing ? (working ? t("Overload") : t("Growing backlog")) : undefined });
 }
 
 function limit({ component, resource }) {
   const values = { component: displayName(component.name) };
   const facts = {
-    concurrency: () => t("{component} is at its concurrency limit and throttles calls", values),
-    account: () => t("the account concurrency limit is exhausted, mostly by {component}, and calls are throttled", values),
-    scaling: () => t("{component} cannot scale fast enough and throttles calls", values),
-    rate_limit: () => t("{component} has hit a rate limit and throttles calls", values),
-    connections: () => t("{component} is out of connections and rejects calls", values),
-    threads: () => t("{component} is out of threads and rejects calls", values),
-    memory: () => t("{component} is out of memory and rejects calls", values),
-    streams: () => t("{component} is at its stream limit and rejects calls", values),
+    concurrency: () => t("{component} is at its concurrency limit and is throttling calls", values),
+    account: () => t("the account concurrency limit is exhausted, mostly by {component}, and calls are being throttled", values),
+    scaling: () => t("{component} cannot scale fast enough and is throttling calls", values),
+    rate_limit: () => t("{component} has hit a rate limit and is throttling calls", values),
+    connections: () => t("{component} is out of connections and is rejecting calls", values),
+    threads: () => t("{component} is out of threads and is rejecting calls", values),
+    memory: () => t("{component} is out of memory and is rejecting calls", values),
+    streams: () => t("{component} is at its stream limit and is rejecting calls", values),
     slow: () => t("{component} is too slow, so calls time out", values),
     network: () => t("network delay to {component} makes calls time out", values),
     errors: () => t("calls fail at {component}", values),
-    cores: () => t("{component} is saturated and rejects calls", values),
+    cores: () => t("{component} is saturated and is rejecting calls", values),
   };
   return resource in facts && cause(facts[resource]());
 }

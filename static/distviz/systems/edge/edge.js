@@ -35,7 +35,7 @@ export function headline({ nodes, gauges }) {
   const { all } = fleetOf(nodes);
   const { connected, dropped } = gauges;
   return [
-    { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? writeAge(gauges.age) : t("unknown"), hint: t("Time since the region's newest reading from a device was taken.") },
+    { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? writeAge(gauges.age) : t("unknown"), hint: t("Age of the newest reading that the region has from a device.") },
     { key: "connected", title: t("connected"), value: t("{done} of {all}", { done: number(connected), all: number(all) }), tone: connected < all ? "warn" : "" },
     { key: "dropped", title: t("readings dropped"), value: number(dropped), tone: dropped > 0 ? "bad" : "" },
   ];
@@ -51,7 +51,7 @@ export function adapt(kernel) {
     cutWords,
     signs: () => [...signs(), ...kernel.signs().slice(1)],
     hands: () => ({ ...kernel.hands(), signs: [
-      t("Data age is the time since the region's newest reading from a device was taken. A reading in flight is marked with its own age."),
+      t("Data age is the age of the newest reading that the region has from a device. A reading in flight is marked with its own age."),
       t("With many devices, each node represents a batch, and data ages are estimated from a sample."),
       t("A thicker uplink has more bandwidth."), ...kernel.hands().signs,
     ] }),

@@ -86,7 +86,7 @@ export const traffic = {
   ],
   hands: () => ({
     signs: [
-      t("Requests that are too fast to see leave faint slow-motion trails. At high rates, only a sample of them is shown."),
+      t("Requests that move too fast to see are shown as faint slow-motion trails. At high rates, only a sample is shown."),
       t("All queues in a view share one scale, which switches to a square-root scale when a queue gets long."),
     ],
     hands: [

@@ -79,8 +79,8 @@ function backlog(store, { t_ns, servers, queue, queued }) {
   const longest = Math.round(queue[place]);
   const values = { server: servers[place].id, count: number(queued), there: number(longest), others: number(Math.max(0, queued - longest)) };
   if (servers.length > 1 && longest > queued / 2) {
-    return growing ? finding(FAILED, t("{server} cannot keep up, with {there} requests queued there and {others} elsewhere", values), { label: t("Overload") })
-      : finding(DEGRADED, t("{there} requests are queued at {server} and {others} elsewhere", values));
+    return growing ? finding(FAILED, t("{server} cannot keep up: {there} requests are queued there and {others} at other servers", values), { label: t("Overload") })
+      : finding(DEGRADED, t("{there} requests are queued at {server} and {others} at other servers", values));
   }
   return growing ? finding(FAILED, t("the servers cannot keep up, with {count} requests queued", values), { label: t("Overload") })
     : finding(DEGRADED, tn("{count} request is queued", "{count} requests are queued", queued, values));

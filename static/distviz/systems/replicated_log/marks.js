@@ -133,7 +133,7 @@ function drawLegend(context, { x, y, width, height, foot }, left, theme) {
   context.font = `400 11px ${theme.font}`;
   context.textAlign = "left";
   context.fillStyle = theme.ink3;
-  const signs = t("Filled: leader; solid ring: ISR; dashed: ELR. Line: high watermark. Triangle: consumer. Pile: consumer lag.");
+  const signs = t("Filled: leader; solid ring: ISR; dashed: ELR. Line: high watermark. Triangle: consumer. Stacked dots: consumer lag.");
   const text = left ? `${t("Partitions not shown: {count}.", { count: number(left) })} ${signs}` : signs;
   context.fillText(fitText(context, text, width), x, y + height - 7);
 }

@@ -19,7 +19,7 @@ function Staleness({ lane, named }) {
   const [box, width] = useWidth(220, 420);
   const [at, setAt] = useState(null);
   const scale = scaleOf(told, width);
-  const title = named ? t("Stale reads by age: {lane}", { lane: lane.title }) : t("Stale reads by age");
+  const title = named ? t("Stale reads by time since write: {lane}", { lane: lane.title }) : t("Stale reads by time since write");
   const pointed = (event) => setAt(binAt(told, scale.ms(event.clientX - event.currentTarget.getBoundingClientRect().left)));
   const walk = (event) => {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];

@@ -50,7 +50,7 @@ function before(views) {
   const connected = (view, value) => (view.kind === "ideal" ? null : value);
   const cached = (view, value) => (view.cached ? value : null);
   return rowsOf(views, [
-    [t("upstream requests, by its own count"), ({ balancer }) => number(balancer.in_flight)],
+    [t("upstream requests, as counted by this balancer"), ({ balancer }) => number(balancer.in_flight)],
     [t("servers in rotation"), ({ balancer, servers }) => t("{count} of {all}", { count: number(balancer.may_choose), all: number(servers) })],
     [t("requests running or queued for a core"), (view) => connected(view, number(view.balancer.inside))],
     [t("busy cores"), ({ balancer }) => (balancer.cores ? t("{busy} of {cores}", { busy: number(balancer.busy_cores), cores: number(balancer.cores) }) : null)],

@@ -28,8 +28,8 @@ export function Request({ desk, k, chosen_ns: chosen, t_ns }) {
       future: lives.every((life) => !life || life[key] === null || life.sent_ns + life[key] > t_ns),
     })),
   ];
-  return html`<div class="row"><button type="button" class="button small" onClick=${() => desk.seek(sent)}>${t("Go to its start")}</button>
-      ${known.done !== null && html`<button type="button" class="button small" onClick=${() => desk.seek(Math.min(desk.duration_ns, sent + known.done))}>${t("Go to the end")}</button>`}</div>
+  return html`<div class="row"><button type="button" class="button small" onClick=${() => desk.seek(sent)}>${t("Go to request start")}</button>
+      ${known.done !== null && html`<button type="button" class="button small" onClick=${() => desk.seek(Math.min(desk.duration_ns, sent + known.done))}>${t("Go to request end")}</button>`}</div>
     <${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Request timeline")} />
     ${lives.map((life, index) => life?.attempts.length > 0 && html`<${Attempts} key=${index} life=${life} lane=${lanes[index]} many=${lanes.length > 1} />`)}
     ${lives.map((life, index) => life && html`<${Ending} key=${index} life=${life} lane=${lanes[index]} index=${index} many=${lanes.length > 1} />`)}`;

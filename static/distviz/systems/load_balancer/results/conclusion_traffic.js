@@ -48,26 +48,26 @@ function sooner(best, lane) {
 function unserved(failing, all) {
   if (failing.length === 0) return "";
   const shares = failing.map(({ title, summary }) => t("{name} ({share})", { name: quoted([{ title }]), share: percent(summary.failed / Math.max(1, summary.ok + summary.failed), 2) }));
-  return failing.length === all ? t("No lane served the load. Failed requests: {lanes}.", { lanes: shares.join(t(", ")) }) : t("{lanes} could not serve the load: too many requests failed.", { lanes: listed(shares) });
+  return failing.length === all ? t("No configuration sustained the load. Failed requests: {lanes}.", { lanes: shares.join(t(", ")) }) : t("{lanes} could not sustain the load: too many requests failed.", { lanes: listed(shares) });
 }
 
 /** Who meets the objective, where there is one. */
 function promise(lanes) {
   if (!lanes.every(({ summary }) => summary.objective)) return "";
   const met = lanes.filter(({ summary }) => summary.objective.met);
-  if (met.length === lanes.length) return t("All lanes meet the SLO.");
-  return met.length === 0 ? t("No lane meets the SLO.") : t("The SLO is met by {names}.", { names: quoted(met) });
+  if (met.length === lanes.length) return t("All configurations meet the SLO.");
+  return met.length === 0 ? t("No configuration meets the SLO.") : t("The SLO is met by {names}.", { names: quoted(met) });
 }
 
 function overload(unable, all) {
   if (unable.length === 0) return "";
-  return unable.length === all ? t("No lane could keep up with the load.") : t("{names} could not keep up with the load.", { names: quoted(unable) });
+  return unable.length === all ? t("No configuration could keep up with the load.") : t("{names} could not keep up with the load.", { names: quoted(unable) });
 }
 
 /** Fast answers to fewer requests are no better: so failures are told whenever the lanes differ in them. */
 function lost(lanes) {
   const failed = lanes.map((lane) => lane.summary.failed);
   if (failed.every((count) => count === 0)) return t("No request failed.");
-  if (failed.every((count) => count === failed[0])) return tn("{count} request failed in each lane.", "{count} requests failed in each lane.", failed[0], { count: number(failed[0]) });
+  if (failed.every((count) => count === failed[0])) return tn("{count} request failed in each run.", "{count} requests failed in each run.", failed[0], { count: number(failed[0]) });
   return byLane(t("Failed requests"), lanes, (_, place) => number(failed[place]));
 }

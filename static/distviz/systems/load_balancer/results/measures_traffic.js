@@ -18,7 +18,7 @@ const yes = (key, label, read) => ({ key, label, better: 1, read, say: (value) =
 
 /** See differences.js. What was not answered comes first. */
 const ANSWERED = [
-  yes("served", () => t("load served"), (summary) => Number(isServed(summary))),
+  yes("served", () => t("load sustained"), (summary) => Number(isServed(summary))),
   { key: "failed", label: () => t("failed"), better: -1, read: (summary) => summary.failed, say: (value) => number(value) },
 ];
 
