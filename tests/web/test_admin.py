@@ -38,7 +38,7 @@ def test_every_list_and_every_thing_can_be_looked_at(boss, scenario, run_of, rec
 def test_the_lists_say_what_is_promised_and_whether_it_was_kept(boss, run_of):
     objective = {"percentile": 0.95, "below_ms": 300, "failure_share": 0.001}
     service.save_scenario({**DOCUMENT, "objective": objective}, Who(boss.user))
-    assert "95 % within 300 ms, at most 0.1 % failed" in boss.get("/admin/runs/scenario/").content.decode()
+    assert "p95 ≤ 300 ms, at most 0.1 % errors" in boss.get("/admin/runs/scenario/").content.decode()
     run = run_of(Who(boss.user), 1, State.DONE)
     Run.objects.filter(pk=run.pk).update(summary={"served": True, "objective": {"met": False}})
     text = boss.get("/admin/runs/run/").content.decode()
