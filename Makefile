@@ -1,9 +1,9 @@
 # make run    starts everything on http://127.0.0.1:8000 (PORT=8001 for another port); Ctrl-C stops it
 #             SYSTEMS=DIR takes systems of one's own from a folder, whenever they change; SHARED=1 gives each browser its own work
-# make test   runs the quick tests; make proof one share of the others, ONLY=raft those of a subject, FULL=1 all (docs/testing.md)
+# make test   runs the quick tests; make proof one share of the others, ONLY=raft those of a subject, FULL=1 all (docs/internals/testing.md)
 # make lint checks new files; make costs and make witnesses update the tests' tables
 # make bench measures; make messages compiles the translations; make docs generates the manual's tables
-# make lock updates the lock files; make wheels and make ranges check them and the version ranges (docs/install.md)
+# make lock updates the lock files; make wheels and make ranges check them and the version ranges (docs/operations/install.md)
 
 PORT ?= 8000
 

@@ -1,5 +1,5 @@
 # docker compose -f deploy/compose.yaml up --detach --build
-# The file deploy/.env gives POSTGRES_PASSWORD, REDIS_PASSWORD, SECRET_KEY and ALLOWED_HOSTS, and any other setting of docs/deploy.md.
+# The file deploy/.env gives POSTGRES_PASSWORD, REDIS_PASSWORD, SECRET_KEY and ALLOWED_HOSTS, and any other setting of docs/reference/settings.md.
 # Put a proxy with TLS in front: nginx.conf.
 name: distviz
 

@@ -17,7 +17,7 @@ from django.conf import settings  # noqa: E402
 from simulator.engine import compiled  # noqa: E402
 from simulator.web.bodies import BodyLimit  # noqa: E402
 from simulator.web.clients import Clients  # noqa: E402
-from simulator.web.operators import Operators  # noqa: E402
+from simulator.web.monitoring import Operators  # noqa: E402
 from simulator.web.recordings.budget import UploadBudget  # noqa: E402
 from simulator.web.socket.routing import websocket  # noqa: E402
 from simulator.web.static_files import StaticFiles  # noqa: E402

@@ -43,7 +43,7 @@ def main(files):
     arguments = WHEELS + [part for name in files for part in ("-r", os.path.join(ROOT, name))]
     if not quickly(arguments) and subprocess.call(PIP + ["install"] + QUIET + arguments) != 0:
         sys.exit("The packages could not be installed; see pip's output above. Only wheels are used: they exist for Linux with glibc 2.28 or "
-                 "newer and for macOS 13 or newer, on x86-64 and ARM64 (docs/install.md). It is safe to retry `make run`.")
+                 "newer and for macOS 13 or newer, on x86-64 and ARM64 (docs/operations/install.md). It is safe to retry `make run`.")
     for name in files:
         open(stamp(name), "w").close()
 

@@ -1,6 +1,6 @@
 """Settings. Deployed mode is the default; DISTVIZ_OPEN=1 (as `make run` sets it) is open mode, for loopback only.
 
-Everything that differs between machines comes from the environment: docs/deploy.md lists the variables.
+Everything that differs between machines comes from the environment: docs/reference/settings.md lists the variables.
 """
 
 import os

@@ -33,7 +33,7 @@ class Folder:
 
     def said(self) -> list[str]:
         """What is wrong with its files."""
-        return [slip.sentence() for slip in folder.slips()]
+        return [slip.sentence() for slip in folder.load_errors()]
 
 
 @contextmanager
@@ -47,4 +47,4 @@ def opened(path: Path) -> Iterator[Folder]:
             if file.is_file():
                 file.unlink()
         folder.refresh(path)
-        folder._known.clear()
+        folder._current.clear()

@@ -20,7 +20,7 @@ from tests.stack import ROOT
 
 FOLDER = ROOT / "deploy"
 UNITS = sorted((FOLDER / "systemd").glob("*.service"))
-MANUAL = (ROOT / "docs/deploy.md").read_text(encoding="utf-8")
+MANUAL = "".join((ROOT / "docs" / page).read_text(encoding="utf-8") for page in ("operations/deploy.md", "reference/settings.md"))
 DOCKERFILE = (FOLDER / "Dockerfile").read_text(encoding="utf-8")
 PASSWORD = "a/b+c=@d:#?%41 $e"
 

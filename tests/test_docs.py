@@ -28,17 +28,17 @@ from simulator.engine.keyword_aliases import ALIASES
 from simulator.engine.world import World
 from simulator.importers.logs.mapping import parse_mapping
 from simulator.judges.consistency.verdict import MODELS
-from simulator.judges.delivery.judging import PROMISES
+from simulator.judges.delivery.judging import GUARANTEES
 from simulator.parts.balancing import strategies as balancing
 from simulator.runs.access import BUDGETS, MB
 from simulator.runs.models import Recording
 from simulator.scenarios.challenges.document import ChallengeDocument
 from simulator.scenarios.challenges.document import parse as parse_challenge
-from simulator.scenarios.challenges.judging import prove
+from simulator.scenarios.challenges.grading import validate_solution
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import simulate
-from simulator.systems.architecture.drawing import Drawn
+from simulator.systems.architecture.diagram import Drawn
 from simulator.systems.architecture.steps import Step
 from simulator.web.accounts.models import Scope, Token
 from simulator.web.api.docs import document as openapi
@@ -209,7 +209,7 @@ def test_json_of_the_manual_is_read():
     scenarios, challenges, mappings = [], [], []
     for text in (text for whole in TEXTS.values() for text in blocks(whole, "json")):
         (scenarios if "distviz-scenario" in text else challenges if "distviz-challenge" in text else mappings).append(text)
-    assert [prove(parse_challenge(text)) for text in challenges] == [None]
+    assert [validate_solution(parse_challenge(text)) for text in challenges] == [None]
     assert [parse(text).system for text in scenarios] == ["architecture", "raft"]
     diagram = simulate(parse(scenarios[0]))
     assert (diagram["served"], diagram["objective"]["met"], diagram["breaches"]) == (True, True, [])
@@ -318,7 +318,7 @@ OFFERED_SINCE = ("simulator.engine.log", "Log", "simulator.engine.cost", "Cost",
 
 
 def test_models_formats_and_names_are_in_the_manual():
-    assert re.findall(r"^\| `(\w+)` \|", page("guides/check-a-history.md"), re.MULTILINE) == [*MODELS, *PROMISES]
+    assert re.findall(r"^\| `(\w+)` \|", page("guides/check-a-history.md"), re.MULTILINE) == [*MODELS, *GUARANTEES]
     text = page("reference/compatibility.md")
     assert f"| Engine | `engine_version` of a run | {ENGINE_VERSION} |" in text
     source = "\n".join(file.read_text(encoding="utf-8") for file in (ROOT / "simulator").rglob("*.py"))

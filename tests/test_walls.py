@@ -56,8 +56,8 @@ def test_the_imports_of_the_simulator_keep_the_walls():
 
 
 def test_a_sound_house_passes(house):
-    house("simulator/parts/machine_code/__init__.py", "")
-    house("simulator/parts/machine_code/marks.py", "import numba\n")
+    house("simulator/parts/jit/__init__.py", "")
+    house("simulator/parts/jit/marks.py", "import numba\n")
     result = lint(house("simulator/parts/queue.py", "import heapq\n"))
     assert result.returncode == 0, result.stdout + result.stderr
 

@@ -16,7 +16,7 @@ from simulator.engine.rows import CANCELLED, ENGINE, FATE, IN_FLIGHT, SIZE, TIME
 if TYPE_CHECKING:
     from simulator.engine.actor import Node
 
-Key = tuple[str, *tuple[Hashable, ...]]
+Key = tuple[str, Hashable] | tuple[str, Hashable, int]
 
 
 class Timer(NamedTuple):

@@ -7,8 +7,8 @@ from typing import Protocol
 
 from simulator.engine.clock import MS
 from simulator.judges import service
-from simulator.judges.objective import Account, Objective
-from simulator.judges.service import Service
+from simulator.judges.objective import Objective, RequestCounts
+from simulator.judges.service import LoadVerdict
 from simulator.judges.stability import Stability
 from simulator.judges.tail import Tail
 
@@ -31,7 +31,7 @@ class Load(Protocol):
 
 def unanswered(load: Load) -> int:
     """The number of requests that have failed or that hang."""
-    return service.unanswered(load.ok, load.failed, load.open_longer_than(service.PATIENCE * load.longest_latency_ns()))
+    return service.unanswered(load.ok, load.failed, load.open_longer_than(service.HANG_FACTOR * load.longest_latency_ns()))
 
 
 def allowed_failure_share(objective: Objective | None) -> float:
@@ -39,24 +39,24 @@ def allowed_failure_share(objective: Objective | None) -> float:
     return objective.failure_share if objective else service.FAILURES_AT_MOST
 
 
-def served(load: Load, objective: Objective | None, stability: Stability, missed: int, sent: int) -> Service:
+def served(load: Load, objective: Objective | None, stability: Stability, missed: int, sent: int) -> LoadVerdict:
     """Whether enough requests succeeded. missed: the unanswered ones. sent: all, including those still in flight."""
     too_short, in_flight = stability.code == "too_short", sent - load.ok - missed
     return service.judge(stability.stable, load.ok, missed, allowed_failure_share(objective), too_short, in_flight)
 
 
-def account(load: Load, objective: Objective, missed: int, latencies: Tail | None = None) -> Account:
+def account(load: Load, objective: Objective, missed: int, latencies: Tail | None = None) -> RequestCounts:
     """The SLO account so far, with `missed` unanswered requests. An open request counts as soon as it is late.
 
     latencies: the result of load.latencies(), if the caller already has it.
     """
     if objective.below_ms is None:
-        return Account(load.ok + missed, load.ok, missed)
+        return RequestCounts(load.ok + missed, load.ok, missed)
     limit_ns = round(objective.below_ms * MS)
     late = load.failed + load.open_longer_than(limit_ns)
-    return Account(load.ok + max(missed, late), (latencies or load.latencies()).within(limit_ns), missed)
+    return RequestCounts(load.ok + max(missed, late), (latencies or load.latencies()).within(limit_ns), missed)
 
 
-def interim_account(load: Load, objective: Objective) -> Account:
+def interim_account(load: Load, objective: Objective) -> RequestCounts:
     """The SLO account during a run, which shows how the error budget was spent. Only failed requests count as unanswered."""
     return account(load, objective, load.failed)

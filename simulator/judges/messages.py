@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 from simulator.judges import service
-from simulator.judges.objective import Held, unless
-from simulator.judges.service import Service, less_than, more_than
+from simulator.judges.objective import SloResult, unless
+from simulator.judges.service import LoadVerdict, percent_ceil, percent_floor
 
 SERVED = N_("Load sustained: {share} % of {count} finished requests succeeded, {processed} of {messages} queued messages were "
             "processed, and all queues are stable.")
@@ -50,20 +50,21 @@ def missed_share(queues: Queues) -> float:
     return max(((messages.failed + messages.overdue) / messages.accepted for messages in _used(queues).values()), default=0.0)
 
 
-def with_messages(requests: Service, queues: Queues, most: float, stable: bool) -> Service:
+def with_messages(requests: LoadVerdict, queues: Queues, most: float, stable: bool) -> LoadVerdict:
     """Combine the verdict on the requests with the outcome of the messages. `most` is the fraction of messages that may fail."""
     used = _used(queues).values()
-    if not used or requests.template in (service.NOBODY, service.FAILED):
+    if not used or requests.template in (service.NONE_SUCCEEDED, service.FAILED):
         return requests
     if failure := _worst(queues, most, stable):
         return failure
     if not requests.served or requests.template in (service.NOTHING, service.TOO_SHORT, service.TOO_SHORT_IN_FLIGHT):
         return requests
     processed, accepted = sum(messages.processed for messages in used), sum(messages.accepted for messages in used)
-    return Service(True, SERVED, {"share": less_than(1.0), **requests.params, "processed": f"{processed:,}", "messages": f"{accepted:,}"})
+    return LoadVerdict(True, SERVED,
+                       {"share": percent_floor(1.0), **requests.params, "processed": f"{processed:,}", "messages": f"{accepted:,}"})
 
 
-def held_with_messages(requests: Held, queues: Queues, most: float) -> Held:
+def slo_with_messages(requests: SloResult, queues: Queues, most: float) -> SloResult:
     """The SLO result, which is missed if messages exceed the allowed error rate."""
     return unless(requests, _worst(queues, most, True))
 
@@ -72,19 +73,19 @@ def _used(queues: Queues) -> dict[str, Messages]:
     return {name: messages for name, counts in queues.items() if (messages := Messages(*counts)).accepted}
 
 
-def _worst(queues: Queues, most: float, stable: bool) -> Service | None:
+def _worst(queues: Queues, most: float, stable: bool) -> LoadVerdict | None:
     failures = [failure for name, messages in _used(queues).items() for failure in _failures(name, messages, most, stable)]
     return max(failures, key=lambda failure: failure[0])[1] if failures else None
 
 
-def _failures(name: str, messages: Messages, most: float, stable: bool) -> Iterator[tuple[float, Service]]:
+def _failures(name: str, messages: Messages, most: float, stable: bool) -> Iterator[tuple[float, LoadVerdict]]:
     """The failures of a queue, each with the fraction of its messages affected."""
     count, missed = messages.accepted, messages.failed + messages.overdue
     values = {"queue": name, "messages": f"{count:,}", "most": f"{100 * most:.6g}"}
     if messages.failed > most * count:
         share = messages.failed / count
-        yield share, Service(False, DEAD, values | {"failed": f"{messages.failed:,}", "share": more_than(share)})
+        yield share, LoadVerdict(False, DEAD, values | {"failed": f"{messages.failed:,}", "share": percent_ceil(share)})
     if messages.growing and not stable:
-        yield messages.pending / count, Service(False, BACKLOG, values | {"pending": f"{messages.failed + messages.pending:,}"})
+        yield messages.pending / count, LoadVerdict(False, BACKLOG, values | {"pending": f"{messages.failed + messages.pending:,}"})
     elif missed > most * count and (messages.overdue > messages.failed or messages.failed <= most * count):
-        yield missed / count, Service(False, OVERDUE, values | {"missed": f"{missed:,}", "share": more_than(missed / count)})
+        yield missed / count, LoadVerdict(False, OVERDUE, values | {"missed": f"{missed:,}", "share": percent_ceil(missed / count)})

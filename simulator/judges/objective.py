@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from simulator.engine.words import N_
-from simulator.judges.service import FAILURES_AT_MOST, Service, less_than, more_than
+from simulator.judges.service import FAILURES_AT_MOST, LoadVerdict, percent_ceil, percent_floor
 from simulator.parts.options import Option, quantity
 
 MET = N_("SLO met: {share} % of requests succeeded within {below} ms; {used} % of the error budget is used.")
@@ -32,7 +32,7 @@ class Objective(Option, title=N_("SLO")):
 
 
 @dataclass(frozen=True, slots=True)
-class Account:
+class RequestCounts:
     """Request counts. asked: all with a known outcome. timely: succeeded within the latency threshold. missed: unsuccessful."""
 
     asked: int
@@ -41,7 +41,7 @@ class Account:
 
 
 @dataclass(frozen=True, slots=True)
-class Held:
+class SloResult:
     """The result of evaluating an SLO.
 
     late_budget, failure_budget: the fraction consumed, above 1 if exceeded; None if there is no such budget.
@@ -60,40 +60,42 @@ class Held:
         return self.template.format(**self.params)
 
 
-def judge(objective: Objective, stable: bool, counts: Account) -> Held:
+def judge(objective: Objective, stable: bool, counts: RequestCounts) -> SloResult:
     """Evaluate `objective` on the request counts."""
     late, failures = budgets(objective, counts, counts.asked)
     if not counts.asked:
-        return Held(stable, late, failures, NOTHING if stable else GROWS)
-    failed = more_than(counts.missed / counts.asked)
-    timely = {"share": less_than(counts.timely / counts.asked), "below": f"{objective.below_ms or 0:,.6g}"}
+        return SloResult(stable, late, failures, NOTHING if stable else GROWS)
+    failed = percent_ceil(counts.missed / counts.asked)
+    timely = {"share": percent_floor(counts.timely / counts.asked), "below": f"{objective.below_ms or 0:,.6g}"}
     too_late = timely | {"wanted": f"{100 * objective.percentile:.6g}"}
     is_late = late is not None and counts.timely < objective.percentile * counts.asked
     if counts.missed > objective.failure_share * counts.asked:
         too_many = {"failed": failed, "most": f"{100 * objective.failure_share:.6g}"}
         template, values = (LATE_AND_FAILED, too_late | too_many) if is_late else (FAILED, too_many)
-        return Held(False, late, failures, template, values)
+        return SloResult(False, late, failures, template, values)
     if is_late:
-        return Held(False, late, failures, LATE, too_late)
+        return SloResult(False, late, failures, LATE, too_late)
     if not stable:
-        return Held(False, late, failures, GROWS)
+        return SloResult(False, late, failures, GROWS)
     used = f"{100 * max(late or 0.0, failures or 0.0):.3g}"
     if late is None:
-        return Held(True, late, failures, MET_ANSWERED, {"failed": failed, "used": used})
-    return Held(True, late, failures, MET, timely | {"used": used})
+        return SloResult(True, late, failures, MET_ANSWERED, {"failed": failed, "used": used})
+    return SloResult(True, late, failures, MET, timely | {"used": used})
 
 
-def told(objective: Objective, stable: bool, counts: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, object]:
+def evaluate_as_json(objective: Objective, stable: bool, counts: RequestCounts,
+                     accounts: Sequence[tuple[int, RequestCounts]]) -> dict[str, object]:
     """The SLO and its result as JSON. `accounts` holds (at_ns, cumulative request counts) in time order."""
     return report(objective, judge(objective, stable, counts), counts, accounts)
 
 
-def unless(result: Held, failure: Service | None) -> Held:
+def unless(result: SloResult, failure: LoadVerdict | None) -> SloResult:
     """An SLO that the requests meet is still missed if the load is not served for another reason."""
     return replace(result, met=False, template=failure.template, params=failure.params) if result.met and failure else result
 
 
-def report(objective: Objective, result: Held, counts: Account, accounts: Sequence[tuple[int, Account]]) -> dict[str, object]:
+def report(objective: Objective, result: SloResult, counts: RequestCounts, accounts: Sequence[tuple[int, RequestCounts]]) -> dict[str,
+                                                                                                                                  object]:
     """The SLO as JSON with a result that is already known. `accounts` holds (at_ns, cumulative request counts) in time order."""
     timed = objective.below_ms is not None
     used = [budgets(objective, so_far, counts.asked) for _at_ns, so_far in accounts]
@@ -107,7 +109,7 @@ def report(objective: Objective, result: Held, counts: Account, accounts: Sequen
     }
 
 
-def budgets(objective: Objective, counts: Account, asked: int) -> tuple[float | None, float | None]:
+def budgets(objective: Objective, counts: RequestCounts, asked: int) -> tuple[float | None, float | None]:
     """The fractions (late, failures) that `counts` consumes of the error budgets for `asked` requests."""
     late = None if objective.below_ms is None else _used(counts.asked - counts.timely, (1.0 - objective.percentile) * asked)
     return late, _used(counts.missed, objective.failure_share * asked)

@@ -12,7 +12,7 @@ from simulator.engine.words import N_
 FAILURES_AT_MOST = 0.001
 """The default limit on the error rate."""
 
-PATIENCE = 2
+HANG_FACTOR = 2
 """A request *hangs* once it has been in the system this many times as long as the slowest response took."""
 
 HANGING_AT_LEAST = 12
@@ -31,7 +31,7 @@ SERVED_IN_FLIGHT = N_("Load sustained: {share} % of {count} finished requests su
 TOO_SHORT_IN_FLIGHT = N_("Load sustained so far: {share} % of {count} finished requests succeeded. Still in flight at the end: "
                          "{unfinished}. The run is too short to determine whether the queues are stable.")
 NOTHING = N_("Nothing was measured: no legitimate request was sent after the warm-up.")
-NOBODY = N_("Load not sustained: no request succeeded. Unsuccessful requests: {count}.")
+NONE_SUCCEEDED = N_("Load not sustained: no request succeeded. Unsuccessful requests: {count}.")
 FAILED = N_("Load not sustained: {failed} of {count} requests ({share} %) failed; the limit is {most} %.")
 GROWS = N_("Load not sustained: a queue keeps growing.")
 HANGING = N_("Load not sustained: {hanging} of {users} users are stuck waiting for a response and have stopped sending requests.")
@@ -41,7 +41,7 @@ STORED_NOTHING = N_("No load: no requests were sent.")
 
 
 @dataclass(frozen=True, slots=True)
-class Service:
+class LoadVerdict:
     """The verdict on a load: a translatable `template` and the values of its placeholders."""
 
     served: bool
@@ -61,14 +61,14 @@ class Users(NamedTuple):
     users: int
 
 
-def stuck(users: Users, most: float) -> Service | None:
+def stuck(users: Users, most: float) -> LoadVerdict | None:
     """Detect stuck users. In a closed loop they send nothing more, so an outage costs only a few requests."""
     if users.hanging <= most * users.users:
         return None
-    return Service(False, HANGING, {"hanging": f"{users.hanging:,}", "users": f"{users.users:,}"})
+    return LoadVerdict(False, HANGING, {"hanging": f"{users.hanging:,}", "users": f"{users.users:,}"})
 
 
-def with_users(requests: Service, users: Users, most: float) -> Service:
+def with_users(requests: LoadVerdict, users: Users, most: float) -> LoadVerdict:
     """The verdict on the requests, overridden if it is "served" but more than the fraction `most` of the users hang."""
     return (stuck(users, most) if requests.served else None) or requests
 
@@ -79,7 +79,7 @@ def unanswered(ok: int, failed: int, hanging: int) -> int:
 
 
 def judge(stable: bool, answered: int, missed: int, most: float = FAILURES_AT_MOST, too_short: bool = False,
-          unfinished: int = 0) -> Service:
+          unfinished: int = 0) -> LoadVerdict:
     """Check a load with `answered` successful and `missed` unsuccessful requests.
 
     most: the limit on the error rate.
@@ -88,29 +88,30 @@ def judge(stable: bool, answered: int, missed: int, most: float = FAILURES_AT_MO
     """
     count = answered + missed
     if not count:
-        return Service(stable, NOTHING if stable else GROWS)
+        return LoadVerdict(stable, NOTHING if stable else GROWS)
     if not answered:
-        return Service(False, NOBODY, {"count": f"{count:,}"})
+        return LoadVerdict(False, NONE_SUCCEEDED, {"count": f"{count:,}"})
     if missed > most * count:
-        return Service(False, FAILED, {"failed": f"{missed:,}", "count": f"{count:,}", "share": more_than(missed / count),
+        return LoadVerdict(False, FAILED, {"failed": f"{missed:,}", "count": f"{count:,}", "share": percent_ceil(missed / count),
                                        "most": f"{100 * most:.6g}"})
     if not stable:
-        return Service(False, GROWS)
+        return LoadVerdict(False, GROWS)
     if unfinished > 0:
         template = TOO_SHORT_IN_FLIGHT if too_short else SERVED_IN_FLIGHT if missed else IN_FLIGHT
-        return Service(True, template, {"share": less_than(answered / count), "count": f"{count:,}", "unfinished": f"{unfinished:,}"})
+        return LoadVerdict(True, template,
+                           {"share": percent_floor(answered / count), "count": f"{count:,}", "unfinished": f"{unfinished:,}"})
     if not missed and not too_short:
-        return Service(True, ALL, {"count": f"{count:,}"})
-    return Service(True, TOO_SHORT if too_short else SERVED, {"share": less_than(answered / count), "count": f"{count:,}"})
+        return LoadVerdict(True, ALL, {"count": f"{count:,}"})
+    return LoadVerdict(True, TOO_SHORT if too_short else SERVED, {"share": percent_floor(answered / count), "count": f"{count:,}"})
 
 
-def less_than(share: float) -> str:
+def percent_floor(share: float) -> str:
     """`share` as a percentage, rounded down, so that 99.9996 % does not appear as 100 %."""
     digits = 3 if share > 0.99 else 1
     return f"{floor(100 * share * 10**digits + 1e-6) / 10**digits:.6g}"
 
 
-def more_than(share: float) -> str:
+def percent_ceil(share: float) -> str:
     """`share` as a percentage, rounded up, so that a value above a limit never appears equal to it."""
     digits = 2 if share >= 0.01 else 4
     return f"{ceil(100 * share * 10**digits - 1e-6) / 10**digits:.6g}"

@@ -27,10 +27,10 @@ class Waiting(NamedTuple):
 
 def free(locks: Mapping[str, Lock], waiting: Mapping[Transaction, Waiting], key: str, write: bool) -> bool:
     """Whether a lock can be granted immediately: it is compatible with the current holders, and no request for the key is queued."""
-    return suits(locks.get(key), write) and all(request.key != key for request in waiting.values())
+    return is_compatible(locks.get(key), write) and all(request.key != key for request in waiting.values())
 
 
-def suits(lock: Lock | None, write: bool, txn: Hashable = None) -> bool:
+def is_compatible(lock: Lock | None, write: bool, txn: Hashable = None) -> bool:
     """Whether a request is compatible with `lock`: the key is unlocked, both are shared, or `txn` is the only holder."""
     return lock is None or lock.holders == (txn,) or not (write or lock.write)
 
@@ -47,11 +47,11 @@ def released(locks: Mapping[str, Lock], txn: Hashable) -> dict[str, Lock]:
     return {key: lock for key, lock in remaining.items() if lock.holders}
 
 
-def next_in_turn(locks: Mapping[str, Lock], waiting: Mapping[Transaction, Waiting]) -> Transaction | None:
+def next_grantable(locks: Mapping[str, Lock], waiting: Mapping[Transaction, Waiting]) -> Transaction | None:
     """The first queued transaction whose lock can be granted now and that is first in line for its key."""
     seen: dict[str, bool] = {}
     for txn, request in waiting.items():
-        if request.key not in seen and suits(locks.get(request.key), request.write, txn):
+        if request.key not in seen and is_compatible(locks.get(request.key), request.write, txn):
             return txn
         seen[request.key] = True
     return None

@@ -8,7 +8,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.gallery import versions
 from simulator.runs.access import Who, needs_change, needs_create
-from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, of_sharing, disclosure_warning
+from simulator.runs.privacy.confirmations import needs_consent, deletion_warning, sharing_warning, disclosure_warning
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Hunt, Recording, Run, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.private_sources import recording_keys
@@ -74,7 +74,7 @@ def change_scenario(scenario: Scenario, who: Who, document: dict | None = None, 
     if document is not None:
         scenario.document = parse(document).document()
     if visibility is not None:
-        needs_consent(of_sharing(scenario, _visibility(visibility)), confirmed)
+        needs_consent(sharing_warning(scenario, _visibility(visibility)), confirmed)
         scenario.visibility = visibility
     if scenario.visibility != Visibility.PRIVATE:
         needs_consent(disclosure_warning(scenario, already=replayed), confirmed)
@@ -90,7 +90,7 @@ def set_visibility(thing: Owned, visibility: str, who: Who, confirmed: bool = Fa
     Mistake (409, field confirm) where a private Recording would be shared with it, unless that is `confirmed`.
     """
     needs_change(who, thing)
-    needs_consent(of_sharing(thing, _visibility(visibility)), confirmed)
+    needs_consent(sharing_warning(thing, _visibility(visibility)), confirmed)
     thing.visibility = visibility
     thing.save(update_fields=["visibility"])
     if isinstance(thing, Comparison):

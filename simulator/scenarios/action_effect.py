@@ -43,7 +43,7 @@ class Effect(TypedDict):
     recovered_ns: int | None
 
 
-def changed(document: ScenarioDocument, seed: int, journal: Sequence[Action], inputs: Mapping[str, Recording],
+def measure_effect(document: ScenarioDocument, seed: int, journal: Sequence[Action], inputs: Mapping[str, Recording],
             heartbeat: Callable[[], None] = lambda: None) -> Effect | None:
     """The effect of the last action in `journal`, or None if the system cannot measure it. `heartbeat` is called periodically."""
     at_ns = journal[-1].at_ns

@@ -94,7 +94,7 @@ class Turn(Part):
         """Plain data in `language`: {"label", "action" | "compare" | "view"}."""
         task = self.model_dump(include={"action", "view"}, exclude_none=True)
         if self.compare:
-            task["compare"] = lanes_told(self.compare, language)
+            task["compare"] = localized_lanes(self.compare, language)
         return {"label": in_language(self.label, language), **task}
 
 
@@ -112,7 +112,7 @@ class Beat(Part):
                 "turn": self.turn and self.turn.told(language)}
 
 
-def lanes_told(lanes: list[Lane] | None, language: str) -> list[dict[str, object]]:
+def localized_lanes(lanes: list[Lane] | None, language: str) -> list[dict[str, object]]:
     """Lanes as {"title", "config"}, titles in `language`."""
     return [{"title": in_language(lane.title, language), "config": lane.config} for lane in lanes or ()]
 

@@ -12,7 +12,7 @@ from simulator.judges.objective import Objective
 from simulator.scenarios.action_validation import check_action, check_actions, same_cast
 from simulator.scenarios.checked import check_stored_size, checked, dotted, loaded
 from simulator.scenarios.content import (  # noqa: F401  some are only passed on
-    Beat, Hints, Label, Lane, Line, Lines, Part, Points, Prose, Proses, ScheduledAction, Turn, in_language, lanes_told)
+    Beat, Hints, Label, Lane, Line, Lines, Part, Points, Prose, Proses, ScheduledAction, Turn, in_language, localized_lanes)
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import check_size
 from simulator.scenarios.stories import borrowed
@@ -115,7 +115,7 @@ class ScenarioDocument(Part):
 
     def lanes(self, language: str) -> list[dict]:
         """The suggested lanes as {"title", "config"}, titles in `language`; empty where none are suggested."""
-        return lanes_told(self.compare, language)
+        return localized_lanes(self.compare, language)
 
 
 def parse(raw: dict | str | bytes) -> ScenarioDocument:

@@ -18,7 +18,7 @@ SEPARATOR = re.compile(r"\s*(?:;|(?<!\d),|,(?!\d{3}))\s*|\s+and\s+")
 """Separates clauses. The comma in "1,500 ms" does not."""
 
 
-def promised(text: str, field: str = "objective") -> dict[str, float]:
+def parse_slo(text: str, field: str = "objective") -> dict[str, float]:
     """The `objective` of a scenario document for `text`, without the fields that it omits. Raises Mistake if it is not an SLO."""
     slo: dict[str, float] = {}
     for clause in SEPARATOR.split(text[:MAX_LENGTH].strip().lower()):

@@ -74,4 +74,5 @@ def _file(current: folder.Folder, name: str) -> dict[str, str]:
         about = _("A load-balancing strategy, listed in the menus under {family}.").format(family=_(strategy.family))
         return {"file": file, "title": _(strategy.title), "about": about, "kernel": "traffic", "run": "",
                 "url": reverse("system", args=["load_balancer"])}
-    return {"file": file, "title": file, "about": _("This file registers neither a system nor a strategy."), "kernel": "", "run": "", "url": ""}
+    return {"file": file, "title": file, "about": _("This file registers neither a system nor a strategy."), "kernel": "", "run": "",
+            "url": ""}

@@ -8,4 +8,4 @@ from simulator.runs.custom_systems import folder
 
 def current_errors() -> list[dict[str, object]]:
     """The current errors, each as {"file", "line", "said": the message, "text": the source line or ""}."""
-    return [{"file": error.file, "line": error.line, "said": error.message.say(_), "text": error.text} for error in folder.slips()]
+    return [{"file": error.file, "line": error.line, "said": error.message.say(_), "text": error.text} for error in folder.load_errors()]

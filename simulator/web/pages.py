@@ -113,7 +113,7 @@ from simulator.runs.owners.owner_keys import LOCAL
 from simulator.runs.owners.ownership import has_work
 from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
-from simulator.web.challenges.presentation import played
+from simulator.web.challenges.presentation import attempt_json
 from simulator.web.context import describe
 from simulator.web.experiments import presentation as experiment_presentation
 from simulator.web.page import page, start_ns
@@ -237,8 +237,8 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         "page_data": data_of(
             request, runs=lanes, comparison=together, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"]), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
-            challenge=None if comparison else played(rows[0], who), reworded=reworded_sentences(lanes[0]["system"]),
-            scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else shown.told_by(rows[0], who), beats=[] if comparison or lanes[0]["outdated"] else service.discreet(shown.story(rows[0]), rows[0], who)),
+            challenge=None if comparison else attempt_json(rows[0], who), reworded=reworded_sentences(lanes[0]["system"]),
+            scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else shown.told_by(rows[0], who), beats=[] if comparison or lanes[0]["outdated"] else service.redact(shown.story(rows[0]), rows[0], who)),
     })
 
 

@@ -45,7 +45,7 @@ def _system(key: str, _language: str) -> dict:
 def card(scenario: Scenario, who) -> dict:
     """A CARD (see pages.py)."""
     document = service.parsed(scenario)
-    return service.discreet({
+    return service.redact({
         "key": scenario.key, **document.told(language()),
         "system": document.system, "system_title": translated(document.facts.title, visible=True),
         "kernel": document.facts.kernel, "nodes": nodes_of(document.document()),
@@ -76,7 +76,7 @@ def whole_card(scenario: Scenario, who) -> dict:
     """A CARD with "document": the whole Scenario, every default spelled out."""
     document = service.parsed(scenario).document()
     whole = {"document": document, "recording": told.told_reading(service.traffic_of(document, scenario))}
-    return {**card(scenario, who), **service.discreet(whole, scenario, who)}
+    return {**card(scenario, who), **service.redact(whole, scenario, who)}
 
 
 def missing(document, who) -> str | None:
@@ -117,7 +117,7 @@ def told_by(run: Run, who) -> dict[str, Any] | None:
         told = service.parsed(run.document).told(language())
     except Mistake:  # an older version made it, and today's no longer understands it
         return None
-    return {name: service.discreet(told[name], run, who) for name in ("text", "watch_for")}
+    return {name: service.redact(told[name], run, who) for name in ("text", "watch_for")}
 
 
 def segments(run: Run) -> list[dict]:
@@ -148,7 +148,7 @@ def comparison(comparison: Comparison, who) -> dict:
 def brief_comparison(comparison: Comparison, who) -> dict:
     """A COMPARISON (see pages.py)."""
     return {
-        "id": str(comparison.pk), "title": service.discreet(told.in_language(comparison.title), comparison, who),
+        "id": str(comparison.pk), "title": service.redact(told.in_language(comparison.title), comparison, who),
         "parent": str(comparison.parent_id) if comparison.parent_id else None,
         "branch_at_ns": comparison.branch_at_ns, "visibility": comparison.visibility, "kept": comparison.kept is not None,
         "mine": access.can_change(who, comparison),

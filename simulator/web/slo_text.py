@@ -6,7 +6,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 
-def promise(slo: Mapping[str, Any] | None) -> str:
+def format_slo(slo: Mapping[str, Any] | None) -> str:
     """An SLO or a sizing target as text, such as "p99 ≤ 300 ms, at most 0.1 % errors". Empty for None."""
     if not slo:
         return ""

@@ -1,4 +1,4 @@
-"""Who asks: the access rules' view of a request's or a socket's visitor. docs/ownership.md describes the modes."""
+"""Who asks: the access rules' view of a request's or a socket's visitor. docs/operations/ownership.md describes the modes."""
 
 from django.conf import settings
 from django.contrib.auth.signals import user_logged_in

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.test_experiments import result
-from tests.systems.architecture.drawings import at_rate, chain, clients, constant
+from tests.systems.architecture.diagrams import at_rate, chain, clients, constant
 
 pytestmark = pytest.mark.proof
 

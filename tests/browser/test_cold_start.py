@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.test_architecture_answers import posted
 from tests.browser.test_experiments import result
 from tests.stack import COMPILE_S, Stack, command_of, family, wait_until
-from tests.systems.architecture.drawings import chain, clients
+from tests.systems.architecture.diagrams import chain, clients
 
 pytestmark = pytest.mark.proof
 PARTS = [clients(50, name="clients"), {"kind": "balancer", "name": "balancer", "target": "service"},

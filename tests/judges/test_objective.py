@@ -2,17 +2,17 @@
 
 import pytest
 
-from simulator.judges.objective import Account, Objective, judge
+from simulator.judges.objective import Objective, RequestCounts, judge
 
 WITHIN = Objective(percentile=0.99, below_ms=300, failure_share=0.001)
 
 
 @pytest.mark.parametrize(("found", "met", "words"), [
-    (Account(10_000, 9_950, 5), True, "99.5 % of requests succeeded within 300 ms; 50 % of the error budget"),
-    (Account(10_000, 9_899, 5), False, "98.9 % of requests succeeded within 300 ms; the target is 99 %"),
-    (Account(10_000, 9_989, 11), False, "0.11 % of requests failed; the limit is 0.1 %"),
-    (Account(10_000, 9_000, 20), False, "90 % of requests succeeded within 300 ms (target: 99 %), and 0.2 % failed"),
-    (Account(0, 0, 0), True, "No request has finished"),
+    (RequestCounts(10_000, 9_950, 5), True, "99.5 % of requests succeeded within 300 ms; 50 % of the error budget"),
+    (RequestCounts(10_000, 9_899, 5), False, "98.9 % of requests succeeded within 300 ms; the target is 99 %"),
+    (RequestCounts(10_000, 9_989, 11), False, "0.11 % of requests failed; the limit is 0.1 %"),
+    (RequestCounts(10_000, 9_000, 20), False, "90 % of requests succeeded within 300 ms (target: 99 %), and 0.2 % failed"),
+    (RequestCounts(0, 0, 0), True, "No request has finished"),
 ])
 def test_what_is_said(found, met, words):
     held = judge(WITHIN, True, found)
@@ -20,16 +20,16 @@ def test_what_is_said(found, met, words):
 
 
 def test_a_queue_that_grows_misses_every_objective():
-    assert not judge(WITHIN, False, Account(10_000, 10_000, 0)).met
+    assert not judge(WITHIN, False, RequestCounts(10_000, 10_000, 0)).met
 
 
 def test_the_budget_is_what_may_go_wrong():
-    held = judge(WITHIN, True, Account(10_000, 9_980, 5))
+    held = judge(WITHIN, True, RequestCounts(10_000, 9_980, 5))
     assert (held.late_budget, held.failure_budget) == (pytest.approx(0.2), pytest.approx(0.5))
-    assert judge(WITHIN, True, Account(10_000, 9_700, 0)).late_budget == pytest.approx(3.0), "overdrawn"
+    assert judge(WITHIN, True, RequestCounts(10_000, 9_700, 0)).late_budget == pytest.approx(3.0), "overdrawn"
 
 
 def test_without_a_limit_only_failures_count():
-    held = judge(Objective(failure_share=0.01), True, Account(1000, 995, 5))
+    held = judge(Objective(failure_share=0.01), True, RequestCounts(1000, 995, 5))
     assert held.met and held.late_budget is None and "0.5 % of requests failed" in held.sentence
-    assert judge(Objective(failure_share=0.0), True, Account(1000, 1000, 0)).failure_budget is None, "nothing may go wrong: no budget"
+    assert judge(Objective(failure_share=0.0), True, RequestCounts(1000, 1000, 0)).failure_budget is None, "nothing may go wrong: no budget"

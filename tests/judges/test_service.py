@@ -3,7 +3,7 @@
 import pytest
 
 from simulator.judges import service
-from simulator.judges.service import HANGING_AT_LEAST, judge, less_than, more_than, unanswered
+from simulator.judges.service import HANGING_AT_LEAST, judge, percent_ceil, percent_floor, unanswered
 
 
 def test_a_load_is_served_where_enough_of_it_is_answered():
@@ -19,7 +19,7 @@ def test_who_refuses_serves_nobody():
 
 @pytest.mark.parametrize("stable", [True, False])
 def test_where_nobody_was_answered_that_comes_first(stable):
-    assert judge(stable, 0, 40).template == service.NOBODY and not judge(stable, 0, 40).served
+    assert judge(stable, 0, 40).template == service.NONE_SUCCEEDED and not judge(stable, 0, 40).served
 
 
 def test_a_queue_that_grows_is_not_served_though_all_were_answered_so_far():
@@ -38,4 +38,4 @@ def test_requests_that_hang_count_once_they_are_no_chance():
 
 
 def test_no_share_is_rounded_to_the_limit_that_it_missed():
-    assert less_than(0.9999996) == "99.999" and more_than(0.00100001) == "0.1001" and more_than(0.001) == "0.1"
+    assert percent_floor(0.9999996) == "99.999" and percent_ceil(0.00100001) == "0.1001" and percent_ceil(0.001) == "0.1"

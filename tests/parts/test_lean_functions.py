@@ -1,7 +1,7 @@
 """Lean and interpreted kernels are made from the code of a function, whatever other code its definition holds."""
 
-from simulator.parts.machine_code import interpretation
-from simulator.parts.machine_code.lean import twin
+from simulator.parts.jit import interpretation
+from simulator.parts.jit.lean import specialize
 
 
 def scaled(value: int, factor=lambda: 2) -> int:
@@ -10,5 +10,5 @@ def scaled(value: int, factor=lambda: 2) -> int:
 
 def test_the_code_of_defaults_and_annotations_is_not_taken_for_the_function():
     """Both precede the function's own code: a lambda in every Python, annotations since 3.14."""
-    assert twin(scaled, ())(21) == 42
+    assert specialize(scaled, ())(21) == 42
     assert interpretation._compiled(interpretation._definition(scaled), scaled).co_name == "scaled"

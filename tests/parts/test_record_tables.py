@@ -6,9 +6,9 @@ from types import ModuleType
 import pytest
 from numba import njit, types
 
-from simulator.parts.machine_code.compilation import _contents
-from simulator.parts.machine_code.interpretation import Program
-from simulator.parts.machine_code.tables import KernelEnum, Record, StreamKey, concatenated, new_grid, new_table, table_of
+from simulator.parts.jit.compilation import _contents
+from simulator.parts.jit.interpretation import Program
+from simulator.parts.jit.tables import KernelEnum, Record, StreamKey, concatenated, new_grid, new_table, table_of
 
 
 class Phase(KernelEnum):
@@ -56,7 +56,7 @@ def test_a_field_that_numpy_would_hide_is_refused():
 
 
 def test_interpreted_code_has_the_members_of_enumerations_as_literals():
-    translated = Program({}, {}).twin(is_busy)
+    translated = Program({}, {}).translated(is_busy)
     assert (translated(7), translated(0), translated.__code__.co_names) == (True, False, ())
 
 

@@ -80,7 +80,7 @@ def extensions(files: list[Path], scratch: Path) -> Iterator[None]:
         for file in files:
             shutil.copy(file, scratch)
         folder.refresh()
-        assert [slip.sentence() for slip in folder.slips()] == []
+        assert [slip.sentence() for slip in folder.load_errors()] == []
         yield
 
 

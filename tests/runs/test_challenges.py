@@ -8,8 +8,8 @@ from django.utils import timezone
 
 from simulator.runs import Forbidden, Mistake, service
 from simulator.runs.access import can_see
-from simulator.runs.challenges import shelf
-from simulator.runs.challenges.tries import attempt_count
+from simulator.runs.challenges import repository
+from simulator.runs.challenges.attempts import attempt_count
 from simulator.runs.models import Challenge, HandIn, Run, Try
 from simulator.runs.owners.retention import delete_expired
 from simulator.runs.runs import worker
@@ -29,7 +29,7 @@ def here(monkeypatch):
 @pytest.fixture
 def challenge():
     """"In doubt": one crash of the coordinator at the right moment."""
-    document = shelf.challenges()["commit-in-doubt"]
+    document = repository.challenges()["commit-in-doubt"]
     return Challenge.objects.create(key="commit-in-doubt", document=document.document(), builtin=True, visibility="public")
 
 
@@ -169,7 +169,7 @@ def test_a_challenge_is_made_of_a_run_and_refused_where_its_solution_fails(chall
 
 
 def test_options_that_a_run_changed_become_those_of_the_player(who):
-    document = shelf.challenges()["slow-server"].played.document()
+    document = repository.challenges()["slow-server"].played.document()
     scenario = service.save_scenario(document, who)
     changed = document | {"config": document["config"] | {"strategy": {"name": "least_connections"}}}
     run = computed(service.create_run(changed, who, scenario=scenario))

@@ -34,7 +34,7 @@ def own(tmp_path):
 def test_the_protocol_of_the_manual_runs_at_once(own):
     document, = folder.current().scenarios.values()
     assert (document.told("en")["title"], own.said()) == ("Token ring", [])
-    assert play.simulate(document)["reached"]["round_it_goes"]
+    assert play.simulate(document)["reached"]["full_round"]
 
 
 def test_the_strategy_of_the_manual_balances_and_goes_with_its_file(own):
@@ -83,7 +83,7 @@ def test_what_is_wrong_in_a_file_is_told_with_its_line(own, old, new, said):
     told, = own.said()
     assert told.startswith("token_ring.py, line ") and said in told
     with pytest.raises(Mistake, match=r"token_ring\.py, line"):
-        folder.needs_sound(SCENARIO)
+        folder.check_loadable(SCENARIO)
     assert "token_ring" in registered(), "what was computed before can still be looked at"
 
 

@@ -14,7 +14,7 @@ from django.core.management import CommandError, call_command
 from simulator.runs import Mistake
 from simulator.runs.histories import files
 from simulator.runs.histories.files import Text, texts
-from simulator.runs.histories.uploads import Said, histories
+from simulator.runs.histories.uploads import Hints, histories
 
 TOLD = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n"
 EDN = "{:type :invoke, :process 0, :f :write, :value 1}\n{:type :ok, :process 0, :f :write, :value 1}\n"
@@ -139,7 +139,7 @@ def test_no_first_value_is_made_up_to_explain_what_is_wrong(tmp_path, text):
 
 def test_a_read_of_null_says_nothing_where_null_was_never_there():
     text = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n"
-    first, = histories([Text("", text)], Said(initial=(0,)))
+    first, = histories([Text("", text)], Hints(initial=(0,)))
     assert [operation.f for operation in first.history.operations] == ["write", "nop"]
 
 

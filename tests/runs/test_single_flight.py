@@ -5,7 +5,7 @@ from threading import Event
 
 import pytest
 
-from simulator.runs.deduplication.single_flight import Together
+from simulator.runs.deduplication.single_flight import SingleFlight
 
 
 def test_who_asks_meanwhile_waits_for_the_same_answer():
@@ -17,7 +17,7 @@ def test_who_asks_meanwhile_waits_for_the_same_answer():
         made.append(1)
         return "because"
 
-    together = Together(4)
+    together = SingleFlight(4)
     with ThreadPoolExecutor(20) as threads:
         first = threads.submit(together.answer, "why", make)
         asked.wait()
@@ -28,7 +28,7 @@ def test_who_asks_meanwhile_waits_for_the_same_answer():
 
 
 def test_what_failed_is_asked_anew_and_old_answers_go():
-    together = Together(2)
+    together = SingleFlight(2)
     with pytest.raises(ZeroDivisionError):
         together.answer("a", lambda: 1 // 0)
     assert [together.answer("a", lambda number=number: number) for number in (1, 2)] == [1, 1]

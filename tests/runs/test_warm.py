@@ -19,8 +19,8 @@ def test_a_worker_begins_without_compiling(tmp_path, settings, monkeypatch):
     settings.VAR = tmp_path
     monkeypatch.setattr(compiled, "elsewhere", [False])
     monkeypatch.setattr(compilation, "is_there", lambda _strategy, _state: False)
-    monkeypatch.setattr(architectures, "can_be_had", lambda _units: False)
-    monkeypatch.setattr("simulator.parts.machine_code.compilation.machine_code", None)
+    monkeypatch.setattr(architectures, "are_available", lambda _units: False)
+    monkeypatch.setattr("simulator.parts.jit.compilation.machine_code", None)
     warm.ready()
     compiler.withdraw()
     assert compiled.elsewhere == [True]

@@ -7,7 +7,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.measure import OF_SYSTEM, Measure, compared
 from simulator.engine.system import registered
-from simulator.scenarios.action_effect import SAMPLES, Aftermath, _recovery, changed
+from simulator.scenarios.action_effect import SAMPLES, Aftermath, _recovery, measure_effect
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
 from tests.builtin import builtin, systems
@@ -21,7 +21,7 @@ PROTOCOL = parse({"format": "distviz-scenario/1", "system": "multi_paxos", "dura
 
 def rows(document, journal) -> dict[str, tuple]:
     """{measure: (without the last Action, with it)}."""
-    found = changed(document, document.seed, journal, {})
+    found = measure_effect(document, document.seed, journal, {})
     return {row["key"]: (row["before"], row["after"]) for row in compared(document.facts.measures, found["before"], found["after"])}
 
 

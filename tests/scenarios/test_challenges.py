@@ -11,9 +11,9 @@ from simulator.engine.action import Action
 from simulator.judges.consistency.history import of_rows
 from simulator.scenarios.challenges.document import Attempt, parse
 from simulator.scenarios.challenges.evidence import Evidence
-from simulator.scenarios.challenges.goal_judges import found, wanted
+from simulator.scenarios.challenges.goal_checks import check_goal, describe_goal
 from simulator.scenarios.challenges.goals import Goal
-from simulator.scenarios.challenges.judging import grade_attempt, judge, prove
+from simulator.scenarios.challenges.grading import grade_attempt, grade_run, validate_solution
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.challenges.options import placed, value_at
 from simulator.scenarios.challenges.rules import check_rules
@@ -63,8 +63,8 @@ def goal(kind: str, **facts):
     ("failures", {"at_most": 0.02}, {"at_most": 0.01}, "Unsuccessful requests: 2 %"),
 ])
 def test_a_goal_of_a_protocol_can_be_met_and_missed_and_says_why(kind, met, missed, says):
-    verdict = found(goal(kind, **missed), RUN)
-    assert found(goal(kind, **met), RUN).met and wanted(goal(kind, **met), RUN.document.facts)
+    verdict = check_goal(goal(kind, **missed), RUN)
+    assert check_goal(goal(kind, **met), RUN).met and describe_goal(goal(kind, **met), RUN.document.facts)
     assert not verdict.met and says in verdict.sentence, verdict.sentence
 
 
@@ -74,22 +74,22 @@ def test_a_goal_of_a_protocol_can_be_met_and_missed_and_says_why(kind, met, miss
     ("servers", {"at_most": 4}, {"at_most": 3}, "Servers: 4"),
 ])
 def test_a_goal_of_a_load_balancer_can_be_met_and_missed_and_says_why(kind, met, missed, says):
-    verdict = found(goal(kind, **missed), LOAD)
-    assert found(goal(kind, **met), LOAD).met and wanted(goal(kind, **met), LOAD.document.facts)
+    verdict = check_goal(goal(kind, **missed), LOAD)
+    assert check_goal(goal(kind, **met), LOAD).met and describe_goal(goal(kind, **met), LOAD.document.facts)
     assert not verdict.met and says in verdict.sentence, verdict.sentence
 
 
 def test_a_bug_is_found_by_naming_it():
-    named = {answer: found(goal("bug"), replace(RUN, answer=answer)) for answer in ("reads_without_asking", "forgets_sessions", "")}
+    named = {answer: check_goal(goal("bug"), replace(RUN, answer=answer)) for answer in ("reads_without_asking", "forgets_sessions", "")}
     assert [verdict.met for verdict in named.values()] == [True, False, False]
     assert "A leader serves reads without confirming" in named["reads_without_asking"].sentence
 
 
 def test_an_objective_is_held_against_the_load_and_a_load_that_grows_has_no_latency():
-    assert found(goal("objective"), LOAD).met
-    assert not found(goal("objective"), replace(LOAD, summary={**TRAFFIC_SUMMARY, "objective": None})).met
+    assert check_goal(goal("objective"), LOAD).met
+    assert not check_goal(goal("objective"), replace(LOAD, summary={**TRAFFIC_SUMMARY, "objective": None})).met
     growing = replace(LOAD, summary={**TRAFFIC_SUMMARY, "latency_ms": {"p99": None}})
-    assert not found(goal("measure", measure="latency_ms.p99", at_most=200), growing).met
+    assert not check_goal(goal("measure", measure="latency_ms.p99", at_most=200), growing).met
 
 
 def sentences_of(journal: list[Action], options: dict | None = None, **scenario) -> list[str]:
@@ -121,7 +121,7 @@ def test_an_option_is_free_within_its_bounds_only():
         assert slip.value.field == f"options.{path}"
     sloppy = parse_scenario({**challenge.played.document(), "config": placed(challenge.played.config, "replication.sloppy", True)})
     free = Evidence(sloppy, (), PROTOCOL_SUMMARY | {"latency_ms": {"p99": 1.0}}, lambda _: [], lambda: of_rows((WRITE,)))
-    assert "A locked option was changed." in [finding.sentence for finding in judge(challenge, free).findings]
+    assert "A locked option was changed." in [finding.sentence for finding in grade_run(challenge, free).findings]
 
 
 def test_there_are_challenges_for_every_system_and_every_level():
@@ -159,9 +159,9 @@ def test_no_equal_wait_ends_the_duel():
 def test_a_challenge_is_refused_whose_solution_does_not_pass_or_is_not_needed():
     document = challenges()["commit-in-doubt"].document()
     with pytest.raises(Mistake, match="The solution does not pass: In doubt at the end: 0"):
-        prove(parse(document | {"solution": document["failures"][0]}))
+        validate_solution(parse(document | {"solution": document["failures"][0]}))
     with pytest.raises(Mistake, match="These goals are trivial"):
-        prove(parse(document | {"goals": [{"kind": "promise", "broken": False}]}))
+        validate_solution(parse(document | {"goals": [{"kind": "promise", "broken": False}]}))
 
 
 @pytest.mark.parametrize(("change", "field"), [

@@ -3,7 +3,7 @@
 import pytest
 
 from simulator.scenarios.mistake import Mistake
-from simulator.scenarios.slo_text import EXAMPLE, promised
+from simulator.scenarios.slo_text import EXAMPLE, parse_slo
 
 
 @pytest.mark.parametrize(("text", "meant"), [
@@ -20,11 +20,11 @@ from simulator.scenarios.slo_text import EXAMPLE, promised
     ("0.5 % failed", {"failure_share": 0.005}),
 ])
 def test_what_is_said_is_what_is_meant(text, meant):
-    assert promised(text) == meant
+    assert parse_slo(text) == meant
 
 
 @pytest.mark.parametrize("text", ["", "fast", "99 % in 3 days", "99 % within 1 s, 9 % within 2 s", "99 within 300 ms", "-1 % failed",
                                   "p99 > 300 ms", "p99300 ms", "p99 ≤ 300", "p99 ≤ 1,5 s", "p99 1 s, 99.9 % within 2 s"])
 def test_what_is_no_promise_is_refused_with_an_example(text):
     with pytest.raises(Mistake, match=EXAMPLE):
-        promised(text)
+        parse_slo(text)

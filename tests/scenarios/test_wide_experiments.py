@@ -11,7 +11,7 @@ from simulator.scenarios.experiments.assumptions import LEADERS_ONLY, assumption
 from simulator.scenarios.experiments.design import LATENCY, METRICS
 from simulator.scenarios.experiments.plan import all_pairs, planned
 from tests.scenarios.experiments import grid
-from tests.scenarios.test_studied import JOB, around
+from tests.scenarios.test_metric_experiments import JOB, around
 
 POOL = parse({"format": "distviz-scenario/1", "system": "load_balancer", "title": "Pool", "duration_s": 2,
               "config": {"arrivals": {"law": "poisson", "rate_per_s": 100}, "service": {"law": "exponential", "mean_ms": 5}}})

@@ -6,7 +6,7 @@ from tests.suite import rotation, table
 from tests.suite.cases import QUICK
 from tests.suite.selection import COLLECTED, MISSING_ROWS
 
-ADVICE = "run `make costs`; if that is not enough, make tests cheaper (docs/testing.md)"
+ADVICE = "run `make costs`; if that is not enough, make tests cheaper (docs/internals/testing.md)"
 
 
 @pytest.fixture

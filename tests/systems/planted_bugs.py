@@ -12,7 +12,7 @@ from simulator.engine.clock import MS
 from simulator.scenarios.document import ScenarioDocument, parse, with_config
 from simulator.scenarios.hunts.search import hunted
 from simulator.scenarios.library import builtin
-from tests.systems.architecture import drawings, test_architecture_promises, test_outbox, test_threats
+from tests.systems.architecture import diagrams, test_invariants, test_outbox, test_threats
 from tests.systems.edge import running as edge
 from tests.systems.federated_learning import learning
 from tests.systems.multi_paxos import test_multi_paxos_nemesis as multi_paxos
@@ -75,15 +75,15 @@ def _architecture() -> Iterator[Setup]:
 
     for bug, invariant in {"fresh_timeouts": "no_late_work", "undoes_once": "all_or_nothing", "forgets_what_it_did": "once",
                            "keeps_what_was_written": "reads_own_writes"}.items():
-        yield setup(bug, invariant, drawings.shop(nemesis=drawings.ROUGH), seeds=200)
-    yield setup("marks_before_it_sends", "published", test_outbox.orders("outbox", nemesis=drawings.ROUGH), seeds=20)
-    yield setup("believes_all", "nothing_false", drawings.shop(threats=test_threats.DEFENDED, nemesis=drawings.ROUGH), duration_s=20)
+        yield setup(bug, invariant, diagrams.shop(nemesis=diagrams.ROUGH), seeds=200)
+    yield setup("marks_before_it_sends", "published", test_outbox.orders("outbox", nemesis=diagrams.ROUGH), seeds=20)
+    yield setup("believes_all", "nothing_false", diagrams.shop(threats=test_threats.DEFENDED, nemesis=diagrams.ROUGH), duration_s=20)
     for bug, invariant in test_threats.OF_GATEWAYS.items():
         yield setup(bug, invariant, test_threats.behind_a_gateway("none"))
-    yield setup("saves_up_growth", "starts_in_bounds", test_architecture_promises.RESTING, duration_s=32,
+    yield setup("saves_up_growth", "starts_in_bounds", test_invariants.RESTING, duration_s=32,
                 actions=[(30_000, "rate", "", {"factor": 1000 / 3}), (31_000, "rate", "", {"factor": 1000})])
-    for bug, (invariant, more) in test_architecture_promises.OF_FUNCTIONS.items():
-        yield setup(bug, invariant, test_architecture_promises.two_functions(more),
+    for bug, (invariant, more) in test_invariants.OF_FUNCTIONS.items():
+        yield setup(bug, invariant, test_invariants.two_functions(more),
                     actions=[(10_000, "crash", "queue-0"), (11_000, "restart", "queue-0")])
 
 

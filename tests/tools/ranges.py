@@ -22,7 +22,7 @@ SELECTION = (
     "tests/runs/jobs/test_service.py::test_a_run_that_takes_all_memory_ends_with_a_message_and_keeps_its_segments",
     "tests/web/test_socket.py", "tests/web/test_api.py", "tests/web/test_operators.py",
     "tests/web/test_static_files.py", "tests/web/accounts/test_organisation.py", "tests/web/accounts/test_tokens.py",
-    "tests/scenarios/test_documents.py", "tests/parts/test_machine_code.py",
+    "tests/scenarios/test_documents.py", "tests/parts/test_jit.py",
     "tests/released/test_documents.py::test_scenarios_and_diagrams_are_served_and_imported_unchanged",
     *(f"tests/scenarios/test_library.py::test_the_digest_is_frozen[{key}]" for key in SCENARIOS),
 )

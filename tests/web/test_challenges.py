@@ -7,7 +7,7 @@ import json
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from simulator.runs.challenges import shelf
+from simulator.runs.challenges import repository
 from simulator.runs.models import Assignment, Challenge, HandIn, Run, Try
 from simulator.runs.runs import worker
 from tests.runs.test_challenges import SOLVES, S
@@ -20,7 +20,7 @@ def challenge(monkeypatch):
     """"In doubt"; nothing is announced."""
     for module in ("leased_work", "runs.worker", "runs.creation"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: None)
-    documents = shelf.challenges()
+    documents = repository.challenges()
     rows = {key: Challenge.objects.create(key=key, document=documents[key].document(), builtin=True, visibility="public")
             for key in ("commit-in-doubt", "store-quorums", "commit-bug")}
     return rows["commit-in-doubt"]

@@ -82,7 +82,7 @@ def test_without_the_folder_pages_with_runs_of_its_systems_still_open(reader, ow
     service.create_hunt(SCENARIO, who_of(reader), seeds=1)
     execute(run.pk, "a task")
     own.remove("token_ring.py")
-    folder._known.clear()
+    folder._current.clear()
     visitor = Client(headers={"cookie": reader.cookies.output(header="", sep=";").strip()})
     for page in ("/", "/runs/", f"/api/runs/{run.pk}/", "/hunts/"):
         assert visitor.get(page).status_code == 200, page

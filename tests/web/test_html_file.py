@@ -134,8 +134,8 @@ def test_a_run_that_is_still_computed_gives_no_file(visitor, run_of):
 @pytest.mark.proof
 def test_of_a_long_run_a_part_is_left_out_and_that_is_told(visitor, played, monkeypatch):
     run = played(builtin()["raft-first-election"].document())
-    whole = service.carried(run, 10**9)
-    thinner = service.carried(run, len(whole.block) - 1)
+    whole = service.bundle_of(run, 10**9)
+    thinner = service.bundle_of(run, len(whole.block) - 1)
     assert (whole.stride, thinner.stride) == (1, 2) and len(thinner.block) < len(whole.block)
     monkeypatch.setattr(html_file, "BLOCKS_AT_MOST", len(whole.block) - 1)
     for segment in segments_of(file_of(visitor, run)):

@@ -14,7 +14,7 @@ from simulator.runs.experiments import worker
 from simulator.runs.models import Experiment, Run
 from simulator.runs.scheduling import leased_work
 from simulator.scenarios.document import parse, with_config
-from simulator.scenarios.experiments import studied
+from simulator.scenarios.experiments import metric_replication
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import simulate
 from tests.web.parquet import columns_of
@@ -126,7 +126,7 @@ def test_too_many_events_are_refused(visitor):
 
 def test_the_lease_is_kept_during_a_replication_and_a_cancelled_one_stops(visitor, begun, monkeypatch):
     monkeypatch.setattr(leased_work, "HEARTBEAT_S", 0)
-    experiment, record, kept = Experiment.objects.get(), studied.record, []
+    experiment, record, kept = Experiment.objects.get(), metric_replication.record, []
 
     def slowly(document, seed, beat):
         def lived() -> None:
@@ -138,7 +138,7 @@ def test_the_lease_is_kept_during_a_replication_and_a_cancelled_one_stops(visito
 
         return record(document, seed, lived)
 
-    monkeypatch.setattr(studied, "record", slowly)
+    monkeypatch.setattr(metric_replication, "record", slowly)
     worker.conduct(experiment.pk, experiment.generation)
     experiment.refresh_from_db()
     assert kept == [True] * 5 and (experiment.state, experiment.done) == ("cancelled", 0)

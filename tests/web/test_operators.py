@@ -14,7 +14,7 @@ from simulator.runs import service
 from simulator.runs.models import Run
 from simulator.runs.scheduling import workers
 from simulator.web import health, metrics
-from simulator.web.operators import Operators
+from simulator.web.monitoring import Operators
 from tests.runs.conftest import valkey  # noqa: F401
 from tests.web.conftest import DOCUMENT, who_of
 

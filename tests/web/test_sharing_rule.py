@@ -148,7 +148,7 @@ def test_a_deleted_recording_is_redacted_in_every_generated_title(owner):
     Recording.objects.all().delete()
     for ending in (": traffic replay", ": keep-alive policies", ", as recorded", ", and how long to keep what is idle"):
         run = Run(document=owner.replay.document | {"title": NAME + ending})
-        assert service.discreet(NAME + ending, run, Who()) == f"A private log{ending}"
+        assert service.redact(NAME + ending, run, Who()) == f"A private log{ending}"
 
 
 def test_whoever_uploaded_the_same_log_reads_their_own_endpoints(owner, person, client_of):

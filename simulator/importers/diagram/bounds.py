@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import Json
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.systems.architecture.drawing import INSTANCES_AT_MOST, PARTS_AT_MOST
+from simulator.systems.architecture.diagram import MAX_COMPONENTS, MAX_INSTANCES
 
 MAX_LINKS = 1000
 MAX_CALLS = 10_000
@@ -14,7 +14,7 @@ MAX_CALLS = 10_000
 
 def check_components(count: int) -> None:
     """Raise Mistake (413) if `count` exceeds the component limit."""
-    _check(count, PARTS_AT_MOST, N_("The diagram for this file would have more than {most:,} components, including clients and queues."))
+    _check(count, MAX_COMPONENTS, N_("The diagram for this file would have more than {most:,} components, including clients and queues."))
 
 
 def check_calls(count: int) -> None:
@@ -26,7 +26,7 @@ def check_diagram(parts: Sequence[Mapping[str, object]], links: Sequence[Json] =
     """Raise Mistake (413) if the finished diagram has too many components, instances or links."""
     check_components(len(parts))
     instances = sum(count for part in parts if isinstance(count := part.get("instances", 1), int))
-    _check(instances, INSTANCES_AT_MOST, N_("The diagram for this file would have more than {most:,} instances."))
+    _check(instances, MAX_INSTANCES, N_("The diagram for this file would have more than {most:,} instances."))
     _check(len(links), MAX_LINKS, N_("The diagram for this file would have more than {most:,} links."))
 
 

@@ -54,7 +54,8 @@ def spread_remark(tick: int) -> Phrase:
     """The warning that requests with the same timestamp were spread over a tick."""
     ticks = Phrase(_TICKS[tick]) if tick in _TICKS else Phrase(N_("increments of {tick}"), tick=length(tick))
     return Phrase(
-        N_("Timestamps are in {grain}. Requests with the same timestamp were spread deterministically over the interval that it covers."), grain=ticks)
+        N_("Timestamps are in {grain}. Requests with the same timestamp were spread deterministically over the interval that it covers."),
+                  grain=ticks)
 
 
 def length(ns: float) -> Phrase:

@@ -26,7 +26,7 @@ TITLES = {
     "exactly_once": N_("Exactly once"), "at_least_once": N_("At least once"), "at_most_once": N_("At most once"),
     "in_order": N_("Ordering"), "one_log": N_("Consistent log"),
 }
-PROMISES = tuple(TITLES)
+GUARANTEES = tuple(TITLES)
 SATISFIED = {
     "exactly_once": N_("No acknowledged record was lost, and no record was read twice."),
     "at_least_once": N_("No acknowledged record was skipped."),
@@ -75,7 +75,7 @@ class Violation(NamedTuple):
     template: str = ""
 
 
-def judge(history: History, guarantees: Sequence[str] = PROMISES) -> list[Verdict]:
+def judge(history: History, guarantees: Sequence[str] = GUARANTEES) -> list[Verdict]:
     """A Verdict for each of `guarantees`, with the number of unseen records in `more`."""
     found = partitions(history)
     missing = unread(found)
@@ -87,7 +87,7 @@ def judge(history: History, guarantees: Sequence[str] = PROMISES) -> list[Verdic
     violations["exactly_once"] = violations["at_least_once"] + violations["at_most_once"]
     read, unseen = any(partition.reads for partition in found), sum(record.passed is None for record in missing)
     return [_verdict(guarantee, violations[guarantee], len(history.operations), read, unseen)
-            for guarantee in PROMISES if guarantee in guarantees]
+            for guarantee in GUARANTEES if guarantee in guarantees]
 
 
 def as_queue(history: History) -> Verdict:

@@ -14,13 +14,13 @@ _offered: list[tuple[type, ...]] = []
 """The strategy configs that the union currently contains."""
 
 
-def chooses(option: OptionClass) -> OptionClass:
+def has_strategy(option: OptionClass) -> OptionClass:
     """Mark an Option whose `strategy` field is a Balancing. Also mark each Option that contains it, innermost first."""
     _marked.append(option)
     return option
 
 
-def offer_all() -> None:
+def refresh_strategy_options() -> None:
     """Rebuild the marked Options if the set of registered strategies has changed."""
     if _offered == [configs := _strategy_configs()]:
         return

@@ -7,12 +7,12 @@ from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 
 from simulator.parts.balancing import strategies as registry
-from simulator.parts.balancing.choice import offer_all
+from simulator.parts.balancing.choice import refresh_strategy_options
 from simulator.parts.balancing.strategies import Strategy, strategies
 
 
 @contextmanager
-def apart(old: Collection[str]) -> Iterator[dict[str, Strategy]]:
+def collect_registrations(old: Collection[str]) -> Iterator[dict[str, Strategy]]:
     """Collect the strategies that register inside the block, without changing the registry.
 
     The yielded dict is filled when the block ends. The names in `old` may be registered again.
@@ -27,7 +27,7 @@ def apart(old: Collection[str]) -> Iterator[dict[str, Strategy]]:
         registry._strategies = saved
 
 
-def exchange(gone: Collection[str], new: Mapping[str, Strategy]) -> None:
+def replace_strategies(gone: Collection[str], new: Mapping[str, Strategy]) -> None:
     """Replace the strategies named in `gone` with `new`, in the registry and in every `strategy` option."""
     registry._strategies = {name: strategy for name, strategy in strategies().items() if name not in gone} | dict(new)
-    offer_all()
+    refresh_strategy_options()

@@ -5,8 +5,8 @@ from typing import Protocol
 import numpy as np
 
 from simulator.engine.clock import NEVER
+from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import plain
 
 LONGEST = int(laws.LONGEST)
 
@@ -31,7 +31,7 @@ class Server(Protocol):
 
 
 @plain
-def give(slots: Slots, node: Server, base: int, work: int) -> float:
+def add_work(slots: Slots, node: Server, base: int, work: int) -> float:
     """Add `work` to the slot that finishes first, starting no earlier than `base`. Return the time at which the next slot is free."""
     chosen, least, second = node.first, NEVER, NEVER
     for i in range(node.first, node.first + node.slots):
@@ -46,7 +46,7 @@ def give(slots: Slots, node: Server, base: int, work: int) -> float:
 
 
 @plain
-def take_back(slots: Slots, node: Server, base: int, work: int) -> float:
+def remove_work(slots: Slots, node: Server, base: int, work: int) -> float:
     """Remove `work` from the slot that finishes last. Return the time at which the first slot is free."""
     chosen, latest, earliest = node.first, -1, NEVER
     for i in range(node.first, node.first + node.slots):

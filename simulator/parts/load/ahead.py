@@ -11,10 +11,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.engine.clock import NEVER
+from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import compilable, laws  # noqa: F401  (registers the distributions with Numba)
 from simulator.parts.load.rate_curve import reached_at
 from simulator.parts.load.workload import AHEAD
-from simulator.parts.machine_code.inner import inline, plain
 
 
 class WorkloadRules(Protocol):

@@ -2,10 +2,10 @@
 
 import numpy as np
 
+from simulator.parts.jit.inner import OPTIONS
+from simulator.parts.jit.marks import njit
+from simulator.parts.jit.random_numbers import int_from_float
 from simulator.parts.load.histogram import SUB_BUCKETS
-from simulator.parts.machine_code.inner import OPTIONS
-from simulator.parts.machine_code.marks import njit
-from simulator.parts.machine_code.random_numbers import int_from_float
 
 LOWEST = 1023 * SUB_BUCKETS  # the biased exponent of 1.0
 

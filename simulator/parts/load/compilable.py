@@ -1,11 +1,11 @@
 """Importing this module registers the workload distributions with Numba, so that compiled code can call them."""
 
+from simulator.parts.jit.inner import make_jitable
 from simulator.parts.load import laws, rate_curve, workload
-from simulator.parts.machine_code.inner import make_known
 
 for _inlined in (laws.whole, laws.bursty_gap, laws.exponentials, laws.gap, laws.demand, laws.delay, workload.source_of):
-    make_known(_inlined, forceinline=True)
+    make_jitable(_inlined, forceinline=True)
 for _function in (workload.drawn_source, rate_curve.last_not_above, rate_curve.expected_until, rate_curve.reached_at, workload.think_time,
                   workload.class_of, workload.strike_gap, workload.strike_source, workload.demand_apart, workload.zipf,
                   workload.power_integral):
-    make_known(_function)
+    make_jitable(_function)

@@ -10,15 +10,15 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.challenges.evidence import evidence_of
-from simulator.runs.challenges.shelf import save_challenge
+from simulator.runs.challenges.repository import save_challenge
 from simulator.runs.challenges.types import Draft
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Challenge, Run, Scenario
 from simulator.scenarios.challenges.document import FORMAT
-from simulator.scenarios.challenges.goal_judges import wanted
+from simulator.scenarios.challenges.goal_checks import describe_goal
 from simulator.scenarios.challenges.goals import Goal
-from simulator.scenarios.challenges.options import Freedom, value_at
-from simulator.scenarios.challenges.proposals import bug_goal, freedoms, proposed
+from simulator.scenarios.challenges.options import EditableOption, value_at
+from simulator.scenarios.challenges.proposals import bug_goal, editable_options, propose_goals
 from simulator.scenarios.challenges.rules import REPAIRS, faults
 from simulator.scenarios.document import ScenarioDocument, bare, configured, parse
 
@@ -33,11 +33,12 @@ def draft(run: Run, who: Who) -> Draft:
     evidence = evidence_of(run)
     document, facts = evidence.document, evidence.document.facts
     base, free = _base(run, document)
-    goals: list[Goal] = [*bug_goal(document.config), *web_jobs.call(proposed, document, evidence.journal, base)][:GOALS_AT_MOST]
+    goals: list[Goal] = [*bug_goal(document.config), *web_jobs.call(propose_goals, document, evidence.journal, base)][:GOALS_AT_MOST]
     applied = {action.kind for action in evidence.journal}
     bugs = sorted(facts.twins.items()) if bug_goal(document.config) else []
     return {
-        "goals": [{"value": _text(goal.model_dump(exclude_none=True)), "sentence": wanted(goal, facts).say(gettext)} for goal in goals],
+        "goals": [{"value": _text(goal.model_dump(exclude_none=True)), "sentence": describe_goal(goal, facts).say(gettext)}
+                  for goal in goals],
         "actions": [{"kind": spec.kind, "title": gettext(spec.title), "chosen": bool(applied)
                      and spec.kind in {*applied, *DEFAULT_FAULTS, *REPAIRS}}
                     for spec in facts.actions if spec.role != "message" or spec.kind in applied],
@@ -64,14 +65,14 @@ def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequenc
     return save_challenge(content, who, solved_by=run)
 
 
-def _base(run: Run, document: ScenarioDocument) -> tuple[ScenarioDocument, list[Freedom]]:
+def _base(run: Run, document: ScenarioDocument) -> tuple[ScenarioDocument, list[EditableOption]]:
     """The initial setup, and the options that players may change: those in which the run differs from its scenario."""
     named = Scenario.objects.filter(builtin=True, document__system=document.system, document__title=run.document["title"])
     original = run.scenario or named.first()
     if original is None:
         return document, []
     before = parse(original.document).config
-    free = freedoms(document.facts, before, document.config)
+    free = editable_options(document.facts, before, document.config)
     return (configured(document, before), list(free)) if free else (document, [])
 
 

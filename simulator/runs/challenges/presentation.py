@@ -4,13 +4,13 @@
 from django.utils.translation import get_language, gettext
 
 from simulator.runs.access import Who, can_change
-from simulator.runs.challenges.shelf import parsed
+from simulator.runs.challenges.repository import parsed
 from simulator.runs.challenges.types import AnswerJson, ChallengeJson, ChoiceJson, OptionJson, VerdictJson
 from simulator.runs.models import Challenge
 from simulator.scenarios.challenges.document import ChallengeDocument
-from simulator.scenarios.challenges.goal_judges import wanted
-from simulator.scenarios.challenges.judging import Judgement
-from simulator.scenarios.challenges.options import Freedom, value_at
+from simulator.scenarios.challenges.goal_checks import describe_goal
+from simulator.scenarios.challenges.grading import Grade
+from simulator.scenarios.challenges.options import EditableOption, value_at
 from simulator.scenarios.content import in_language
 
 
@@ -23,7 +23,7 @@ def challenge_json(row: Challenge, who: Who) -> ChallengeJson:
     return {
         "key": row.key, "title": texts["title"], "text": texts["text"], "hints": texts["hints"],
         "level": document.level, "system": facts.key, "system_title": gettext(facts.title),
-        "goals": [wanted(goal, facts).say(gettext) for goal in document.goals],
+        "goals": [describe_goal(goal, facts).say(gettext) for goal in document.goals],
         "actions": [titles[kind] for kind in document.rules.actions], "faults": document.rules.faults, "until_s": document.rules.until_s,
         "options": [_option(freedom, document, language) for freedom in document.rules.options],
         "answers": _answers(document), "builtin": row.builtin, "mine": not row.builtin and can_change(who, row),
@@ -35,7 +35,7 @@ def lesson(row: Challenge) -> str:
     return str(parsed(row).told((get_language() or "en").lower())["lesson"])
 
 
-def verdict_json(judgement: Judgement, document: ChallengeDocument) -> VerdictJson:
+def verdict_json(judgement: Grade, document: ChallengeDocument) -> VerdictJson:
     """A verdict. It includes the lesson only if the challenge is solved."""
     language = (get_language() or "en").lower()
     return {
@@ -46,7 +46,7 @@ def verdict_json(judgement: Judgement, document: ChallengeDocument) -> VerdictJs
     }
 
 
-def _option(freedom: Freedom, document: ChallengeDocument, language: str) -> OptionJson:
+def _option(freedom: EditableOption, document: ChallengeDocument, language: str) -> OptionJson:
     choices: list[ChoiceJson] = [
         {"value": choice.value, "title": gettext(in_language(choice.title, language))} for choice in freedom.choices or ()]
     value = value_at(document.played.config, freedom.path)

@@ -41,7 +41,7 @@ class Folder:
     stored: bool = False
 
 
-_known: list[Folder] = []
+_current: list[Folder] = []
 _lock = Lock()
 
 
@@ -52,11 +52,11 @@ def refresh(path: Path | None = None) -> bool:
     folder = (path or Path(settings.DISTVIZ_SYSTEMS)).resolve()
     with _lock:
         for attempt in range(LOADED_AT_MOST):  # retry if a file was saved during loading: the code must match its hash
-            before = _known[0] if _known else Folder(folder)
+            before = _current[0] if _current else Folder(folder)
             stamp = files.stamp(folder)
             if (before.path, before.stamp) == (folder, stamp):
                 return attempt > 0
-            _known[:] = [_loaded(folder, stamp, before.found)]
+            _current[:] = [_loaded(folder, stamp, before.found)]
     return True
 
 
@@ -71,7 +71,7 @@ def _loaded(folder: Path, stamp: str, old: FolderContents) -> Folder:
     found.strategies |= {name: strategy for name, strategy in old.strategies.items() if name in found.errors}
     systems.exchange(old.systems, found.systems)
     if old.strategies or found.strategies:
-        hot_reload.exchange(old.strategies, found.strategies)
+        hot_reload.replace_strategies(old.strategies, found.strategies)
     clear_derived()
     loaded = Folder(folder, stamp, found, {name: files.code(folder, name) for name in files.modules(folder)})
     loaded.scenarios, errors = scenarios_of(folder, found.systems)
@@ -81,46 +81,46 @@ def _loaded(folder: Path, stamp: str, old: FolderContents) -> Folder:
 
 def current() -> Folder | None:
     """The folder as of the last `refresh`, or None if none is configured."""
-    return _known[0] if _known else None
+    return _current[0] if _current else None
 
 
 def scenarios() -> dict[str, "ScenarioDocument"]:
     """The folder's scenarios by key."""
-    return _known[0].scenarios if _known else {}
+    return _current[0].scenarios if _current else {}
 
 
-def slips() -> list[LoadError]:
+def load_errors() -> list[LoadError]:
     """The folder's load errors."""
-    return list(distinct_errors(_known[0].found.errors)) if _known else []
+    return list(distinct_errors(_current[0].found.errors)) if _current else []
 
 
 def file_of(name: str) -> Path | None:
     """The file of the custom system or strategy `name`, or None if it is not in the folder."""
-    return files.modules(_known[0].path).get(name) if _known and name in _known[0].codes else None
+    return files.modules(_current[0].path).get(name) if _current and name in _current[0].codes else None
 
 
 def engine_of(document: Mapping[str, object]) -> str:
     """The engine version for a scenario, with a source hash appended if it uses a custom system or strategy."""
     name = _custom_module(document)
-    return f"{ENGINE_VERSION}+{_known[0].codes[name]}"[:VERSION_AT_MOST] if name else ENGINE_VERSION
+    return f"{ENGINE_VERSION}+{_current[0].codes[name]}"[:VERSION_AT_MOST] if name else ENGINE_VERSION
 
 
-def needs_sound(document: Mapping[str, object]) -> None:
+def check_loadable(document: Mapping[str, object]) -> None:
     """Raise Mistake if the scenario uses a custom system or strategy that failed to load."""
     name = _custom_module(document)
-    problem = _known[0].found.errors.get(name) if name else None
+    problem = _current[0].found.errors.get(name) if name else None
     if problem is not None:
         raise problem.mistake()
 
 
 def folder_of(document: Mapping[str, object]) -> Path | None:
     """The folder, if the scenario runs code from it."""
-    return _known[0].path if _custom_module(document) else None
+    return _current[0].path if _custom_module(document) else None
 
 
 def custom_error_message(error: BaseException) -> Phrase | None:
     """A message for an error raised by custom code, or for a node that misuses the node API. None for all other errors."""
-    problem = locate_error(error, _known[0].path, _known[0].found.sources) if _known else None
+    problem = locate_error(error, _current[0].path, _current[0].found.sources) if _current else None
     if problem is None and isinstance(error, NodeError):
         return error_message(error)
     return problem.sentence() if problem else None
@@ -128,9 +128,9 @@ def custom_error_message(error: BaseException) -> Phrase | None:
 
 def _custom_module(document: Mapping[str, object]) -> str:
     """The name of the custom module that the scenario uses, or ""."""
-    if not _known:
+    if not _current:
         return ""
     config = document.get("config")
     strategy = config.get("strategy") if isinstance(config, dict) else None
     names = [document["system"], strategy.get("name") if isinstance(strategy, dict) else None]
-    return next((name for name in names if isinstance(name, str) and name in _known[0].codes), "")
+    return next((name for name in names if isinstance(name, str) and name in _current[0].codes), "")

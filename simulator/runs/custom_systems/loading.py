@@ -40,7 +40,7 @@ def load(folder: Path, old: FolderContents) -> FolderContents:
     found = FolderContents()
     _unload(folder)
     _add_to_path(folder, found.sources)
-    with staging() as systems, hot_reload.apart(old.strategies) as strategies:
+    with staging() as systems, hot_reload.collect_registrations(old.strategies) as strategies:
         for name, file in files.modules(folder).items():
             problem = _misnamed(folder, name, file) or _import(folder, name, found.sources)
             if problem is None and name in systems and name in registered().keys() - old.systems.keys():

@@ -9,7 +9,7 @@ K = TypeVar("K", bound=Hashable)
 T = TypeVar("T")
 
 
-class Together(Generic[K, T]):
+class SingleFlight(Generic[K, T]):
     """A per-process cache of the `most` latest results. Failures are not cached."""
 
     def __init__(self, most: int):

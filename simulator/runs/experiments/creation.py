@@ -20,7 +20,7 @@ from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.jobs import web_jobs
 from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, Run, Scenario, State
-from simulator.runs.custom_systems.folder import engine_of, needs_sound
+from simulator.runs.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.recordings.storage import inputs_for
 from simulator.runs.runs.creation import create_run
@@ -57,7 +57,7 @@ def create_experiment(document: dict, who: Who, wanted: dict, scenario: Scenario
     if attempt and (made := attempt.earlier(Experiment.objects)):
         return made
     whole = changed(document, wanted)
-    needs_sound(whole.document())
+    check_loadable(whole.document())
     plan, requests = web_jobs.call(_planned, whole, wanted, who)  # it checks and estimates every Cell
     try:
         return _made(whole, plan, requests, who, scenario=scenario, visibility=visibility, **(asdict(attempt) if attempt else {}))

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from django.utils.translation import gettext
 
 from simulator.runs.access import Who
-from simulator.runs.privacy.redaction import discreet
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.experiments.kinds import kind_of
 from simulator.runs.experiments.parquet import parquet
 from simulator.runs.experiments.presentation import experiment_json
@@ -55,7 +55,7 @@ def export_results(row: Experiment, who: Who) -> dict:
     whole = experiment_json(row, who)
     for mine in ("mine", "stamp", "visibility"):
         del whole[mine]
-    inputs = discreet({"document": row.document, "plan": row.plan}, row, who)
+    inputs = redact({"document": row.document, "plan": row.plan}, row, who)
     return {"format": FORMAT, "engine_version": row.engine_version, **inputs, **whole}
 
 

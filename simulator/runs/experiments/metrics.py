@@ -10,7 +10,7 @@ from pydantic import JsonValue
 from simulator.judges.tail import NOTHING, Tail
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import ranking, studied
+from simulator.scenarios.experiments import metric_replication, ranking
 from simulator.scenarios.experiments.assumptions import metric_assumptions
 from simulator.scenarios.experiments.axes import setting_of, unit_of
 from simulator.scenarios.experiments.plan import compared_axis
@@ -35,11 +35,11 @@ class MetricExperiment:
     def replicate(self, row: Experiment, cell: ExperimentCell, document: ScenarioDocument, seed: int,
                   beat: Callable[[], None]) -> tuple[Mapping[str, object], Tail]:
         """Measure a whole run. The latency histogram stays empty."""
-        return studied.record(document, seed, beat), Tail(NOTHING)
+        return metric_replication.record(document, seed, beat), Tail(NOTHING)
 
     def summarise(self, cell: ExperimentCell, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
         """The estimate of each metric, and the violations."""
-        return studied.facts(document, cell.records)
+        return metric_replication.facts(document, cell.records)
 
     def answer(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
         """The ranking of the configurations on each metric."""
@@ -68,7 +68,7 @@ class MetricExperiment:
         facts: MetricFacts = cell.facts or EMPTY_FACTS
         invariants = {prop.key: gettext(prop.sentence) for prop in document.facts.properties if prop.key in facts["breaches"]}
         return {
-            "metrics": studied.estimates(facts), "broken": facts["broken"], "worst": facts["worst"],
+            "metrics": metric_replication.estimates(facts), "broken": facts["broken"], "worst": facts["worst"],
             "breaches": [{"property": key, "sentence": invariants.get(key, key), "seeds": count}
                          for key, count in sorted(facts["breaches"].items())],
         }
@@ -93,7 +93,7 @@ class MetricExperiment:
 
 
 def _replication_json(record: MetricRecord) -> dict[str, object]:
-    return {"seed": record["seed"], "events": record["events"], "metrics": studied.values(record),
+    return {"seed": record["seed"], "events": record["events"], "metrics": metric_replication.values(record),
             "breaches": record["breaches"], "worst_ns": record["worst_ns"]}
 
 
@@ -104,7 +104,7 @@ def _metric_keys(row: Experiment, document: ScenarioDocument) -> list[str]:
 
 def _cell_row(facts: MetricFacts, keys: Sequence[str]) -> dict[str, object]:
     """The column names are chosen so that they cannot collide with an option's path."""
-    estimates, worst = studied.estimates(facts), facts["worst"]
+    estimates, worst = metric_replication.estimates(facts), facts["worst"]
     columns: dict[str, object] = {"seeds": facts["done"], "broken_seeds": facts["broken"]}
     for key in keys:
         estimate = estimates.get(key)
@@ -115,7 +115,7 @@ def _cell_row(facts: MetricFacts, keys: Sequence[str]) -> dict[str, object]:
 
 
 def _replication_row(record: MetricRecord, keys: Sequence[str]) -> dict[str, object]:
-    values = studied.values(record)
+    values = metric_replication.values(record)
     return {"seed": record["seed"], **{f"metrics.{key}": values.get(key) for key in keys}, "breaches": " ".join(record["breaches"]),
             "worst_ns": record["worst_ns"], "events": record["events"]}
 
@@ -124,4 +124,4 @@ def _replication_row(record: MetricRecord, keys: Sequence[str]) -> dict[str, obj
 def _measured(key: UUID, _stamp: int) -> list[Metric]:
     """The metrics measured so far. The stamp changes with every update of the experiment, so the cache cannot go stale."""
     row = Experiment.objects.get(pk=key)
-    return studied.metrics(parse(row.document), [facts for facts in row.cells.values_list("facts", flat=True) if facts])
+    return metric_replication.metrics(parse(row.document), [facts for facts in row.cells.values_list("facts", flat=True) if facts])

@@ -10,13 +10,13 @@ from simulator.engine.clock import MS, ns_from_s
 from simulator.judges.tail import unpacked
 from simulator.runs.scheduling import compiler
 from simulator.runs.access import Who, can_change
-from simulator.runs.privacy.redaction import discreet
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.experiments.kinds import ExperimentKind, kind_of
 from simulator.runs.experiments.stages import phase, probes
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
-from simulator.runs.deduplication.single_flight import Together
+from simulator.runs.deduplication.single_flight import SingleFlight
 from simulator.runs.told import in_language, told, told_reading
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
@@ -32,14 +32,14 @@ PARTLY = 100
 SMALL_REPLICATIONS, SMALL_CELLS = 2_000, 60
 """The web server sums up an experiment of this size itself; a larger one is a job."""
 
-_answers: Together[tuple[UUID, int], tuple | None] = Together(4)
+_answers: SingleFlight[tuple[UUID, int], tuple | None] = SingleFlight(4)
 """By experiment and stamp: the stamp decides what is in the database."""
 
 
 def experiment_entry(row: Experiment, who: Who) -> dict:
     """An Experiment as a list shows it."""
     document, plan = parse(row.document), row.plan
-    return discreet({
+    return redact({
         "id": str(row.pk), "state": row.state, "phase": phase(row), "kind": plan["kind"], "title": in_language(row.document["title"]),
         "system": row.document["system"], "config": row.document["config"], "duration_ns": ns_from_s(row.document["duration_s"]),
         "warm_up_s": plan["warm_up_s"], "first_seed": plan["first_seed"], "seeds": plan["seeds"],
@@ -62,7 +62,7 @@ def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     document = parse(row.document)
     kind = kind_of(document)
     cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")
-    return experiment_entry(row, who) | discreet({
+    return experiment_entry(row, who) | redact({
         "remaining_s": _remaining(row), **kind.experiment_fields(row, document),
         "cells": [_cell(cell, row, document, kind) for cell in cells], "answer": answer_json(row, document),
         "assumptions": [sentence.say(gettext) for sentence in kind.assumptions(row, document)],

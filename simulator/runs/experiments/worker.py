@@ -23,7 +23,7 @@ from simulator.runs.scheduling import compiler, leased_work, long_steps, task_qu
 from simulator.runs.announce import announce
 from simulator.runs.experiments import stages
 from simulator.runs.experiments.kinds import kind_of
-from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, Beat, Limit, chunk_size, lease, take_step, wanted
+from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbeat, Limit, chunk_size, lease, take_step, still_active
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS, EXPERIMENT
@@ -60,7 +60,7 @@ def _step(experiment: Experiment) -> int:
             played = play(experiment, chunk, beat)
     except NotCompiled:
         experiment.chunks.filter(pk=chunk.pk, attempts=chunk.attempts).update(lease_until=compiler.WAITING, attempts=chunk.attempts - 1)
-        wanted(experiment).update(lease_until=lease())
+        still_active(experiment).update(lease_until=lease())
         task_queue.queue_again(EXPERIMENT, str(experiment.pk), experiment.generation)
         return 0
     return add(experiment, chunk, played, time.thread_time() - began)
@@ -199,11 +199,11 @@ def _add_to_cells(experiment: Experiment, played: Played, seeds: int) -> None:
     stages.store(rows, ["stamp", "pilot_ns", *(["records", "tail", "facts"] if played.records else [])])
 
 
-def chunk_beat(experiment: Experiment, chunk: ExperimentChunk) -> Beat:
+def chunk_beat(experiment: Experiment, chunk: ExperimentChunk) -> LeaseHeartbeat:
     """Keeps `chunk` this task's while it is computed; a chunk that somebody else has claimed is let go."""
-    return Beat(partial(_extend, experiment, chunk), partial(long_steps.defer_chunk, experiment, chunk))
+    return LeaseHeartbeat(partial(_extend, experiment, chunk), partial(long_steps.defer_chunk, experiment, chunk))
 
 
 def _extend(experiment: Experiment, chunk: ExperimentChunk, until: datetime) -> bool:
     ours = ExperimentChunk.objects.filter(pk=chunk.pk, done=False, attempts=chunk.attempts)
-    return bool(wanted(experiment).update(lease_until=until) and ours.update(lease_until=until))
+    return bool(still_active(experiment).update(lease_until=until) and ours.update(lease_until=until))

@@ -9,7 +9,7 @@ from django.db.models.fields.json import KT
 from simulator.runs.access import Who, visible
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Visibility
-from simulator.runs.privacy.redaction import discreet
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.told import in_language
 
 SENTENCE = re.compile(r".*?(?:[.!?](?=\s|$)|[。！？])", re.DOTALL)
@@ -68,7 +68,7 @@ def _about(row: Scenario, who: Who) -> str:
 
 def _redacted(text: str, row: Scenario, who: Who) -> str:
     """`text`, redacted for `who`. This loads the document, but only for another user's replay of a recording."""
-    return str(discreet(text, row, who)) if row.replays and not (row.builtin or who.made(row)) else text
+    return str(redact(text, row, who)) if row.replays and not (row.builtin or who.made(row)) else text
 
 
 def _localized(text: str) -> str:

@@ -14,7 +14,7 @@ from simulator.runs.histories.files import Text
 
 
 @dataclass(frozen=True)
-class Said:
+class Hints:
     """The user's hints: the initial value as a 1-tuple, and the object type (one of KINDS). None if not given."""
 
     initial: tuple[object] | None = None
@@ -29,10 +29,10 @@ class UploadedHistory(Read):
     guessed: bool = False
 
 
-NO_HINTS = Said()
+NO_HINTS = Hints()
 
 
-def typed(text: str) -> object:
+def parse_value(text: str) -> object:
     """Parse a value typed by the user: JSON, Clojure's nil, or else the text itself."""
     try:
         value = None if text.strip() == "nil" else json.loads(text)
@@ -42,7 +42,7 @@ def typed(text: str) -> object:
     return value
 
 
-def histories(texts: Iterable[Text], hints: Said = NO_HINTS) -> list[UploadedHistory]:
+def histories(texts: Iterable[Text], hints: Hints = NO_HINTS) -> list[UploadedHistory]:
     """All histories in `texts`. Raises Mistake, with the line number, if a text is malformed."""
     return [_with_hints(replace(parsed, name=parsed.name or text.name), hints) for text in texts for parsed in _read(text)]
 
@@ -55,7 +55,7 @@ def _read(text: Text) -> list[Read]:
         raise Mistake("history", Phrase(N_("{name}: {sentence}"), name=text.name, sentence=sentence) if text.name else sentence) from None
 
 
-def _with_hints(parsed: Read, hints: Said) -> UploadedHistory:
+def _with_hints(parsed: Read, hints: Hints) -> UploadedHistory:
     history = replace(parsed.history, kind=hints.kind, by_id={})
     initial = hints.initial or (None if parsed.begun or parsed.transactional else inferred_initial(history))
     if initial is not None:

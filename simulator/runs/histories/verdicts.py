@@ -14,14 +14,14 @@ from simulator.judges.consistency.reading import Read
 from simulator.judges.consistency.verdict import MODELS, TITLES, Verdict
 from simulator.judges.delivery import judging as records
 from simulator.runs import Mistake, Phrase
-from simulator.runs.histories.uploads import NO_HINTS, UploadedHistory, Said, histories
+from simulator.runs.histories.uploads import NO_HINTS, UploadedHistory, Hints, histories
 from simulator.runs.histories.files import Text, texts
 from simulator.runs.histories.isolation import LEVELS, levels
 from simulator.runs.histories.overall import overall
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.runs.runs.presentation import operations
-from simulator.runs.deduplication.single_flight import Together
+from simulator.runs.deduplication.single_flight import SingleFlight
 
 HISTORIES_AT_MOST = 100
 OPERATIONS_AT_MOST = 20_000
@@ -29,24 +29,24 @@ OPERATIONS_AT_MOST = 20_000
 KEPT = 16
 """Verdicts of Runs that a process keeps."""
 
-_kept = Together(KEPT)
+_kept = SingleFlight(KEPT)
 
 
-def judge_text(text: str, models: Sequence[str] = (), said: Said = NO_HINTS) -> list[dict]:
+def judge_text(text: str, models: Sequence[str] = (), said: Hints = NO_HINTS) -> list[dict]:
     """Each history of a text as JSON: `operations`, `faults`, and what `judgement` says. Mistake where it is none, or too much."""
     return web_jobs.call(_judge_text, text, models, said)
 
 
-def judge_file(content: bytes, models: Sequence[str] = (), said: Said = NO_HINTS) -> list[dict]:
+def judge_file(content: bytes, models: Sequence[str] = (), said: Hints = NO_HINTS) -> list[dict]:
     """The same of a file as somebody brings it, packed or not."""
     return web_jobs.call(_judge_file, content, models, said)
 
 
-def _judge_text(text: str, models: Sequence[str], said: Said) -> list[dict]:
+def _judge_text(text: str, models: Sequence[str], said: Hints) -> list[dict]:
     return _judge(histories_in(text, said), models)
 
 
-def _judge_file(content: bytes, models: Sequence[str], said: Said) -> list[dict]:
+def _judge_file(content: bytes, models: Sequence[str], said: Hints) -> list[dict]:
     return _judge(histories(texts(content), said), models)
 
 
@@ -67,7 +67,7 @@ def judgement(one: Read, models: Sequence[str] = (), share: int = 1) -> dict:
     how many histories the time for judging is divided.
     """
     if (one.history.kind or recognised(one.history.operations)) == LOG:
-        return delivered(one.history, [promise for promise in records.PROMISES if not models or promise in models])
+        return delivered(one.history, [promise for promise in records.GUARANTEES if not models or promise in models])
     single = not one.transactional or all(operation.f != "txn" for operation in one.history.operations)
     asked = [model for model in MODELS if (model in models if models else single)]
     isolated = [model for model in LEVELS if (model in models if models else one.transactional)]
@@ -88,7 +88,7 @@ def delivered(history: History, promises: Sequence[str]) -> dict:
     return _with_overall({"verdicts": rows, "anomalies": {"stale": [], **records.affected_sends(history)}, "isolation": None})
 
 
-def histories_in(text: str, said: Said = NO_HINTS) -> list[UploadedHistory]:
+def histories_in(text: str, said: Hints = NO_HINTS) -> list[UploadedHistory]:
     """The histories of a text; Mistake with one sentence and the line where it holds none."""
     return histories([Text("", text)], said)
 

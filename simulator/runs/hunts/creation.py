@@ -16,7 +16,7 @@ from simulator.runs.announce import announce
 from simulator.runs.histories.verdicts import TITLES
 from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Hunt, Scenario, State
-from simulator.runs.custom_systems.folder import engine_of, needs_sound
+from simulator.runs.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.told import in_language, told
 from simulator.runs.scheduling.workers import unattended
@@ -37,7 +37,7 @@ def create_hunt(document: dict, who: Who, seeds: int = SEEDS, first_seed: int = 
     needs_create(who)
     hunting.check_seeds(first_seed, seeds, who.budget.hunt_seeds)
     whole = hunting.hunted(parse(document), config)
-    needs_sound(whole.document())
+    check_loadable(whole.document())
     check_model(model, whole.facts)
     _check_size(whole, seeds, who)
     with transaction.atomic():

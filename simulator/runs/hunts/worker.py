@@ -20,7 +20,7 @@ from simulator.runs import Phrase
 from simulator.runs.scheduling import leased_work, long_steps, task_queue
 from simulator.runs.access import Who
 from simulator.runs.announce import announce
-from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, Beat, Limit, chunk_size, finish_search, lease, take_step, wanted
+from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbeat, Limit, chunk_size, finish_search, lease, take_step, still_active
 from simulator.runs.models import UNFINISHED, Hunt, HuntChunk, State
 from simulator.runs.runs.creation import create_again
 from simulator.scenarios.document import ScenarioDocument, parse
@@ -106,13 +106,13 @@ def add(hunt: Hunt, chunk: HuntChunk, tally: dict, seconds: float = 0.0) -> bool
     return True
 
 
-def chunk_beat(hunt: Hunt, chunk: HuntChunk) -> Beat:
+def chunk_beat(hunt: Hunt, chunk: HuntChunk) -> LeaseHeartbeat:
     """Keeps `chunk` this task's while it is searched."""
-    return Beat(partial(_extend_chunk, hunt, chunk), partial(long_steps.defer_chunk, hunt, chunk))
+    return LeaseHeartbeat(partial(_extend_chunk, hunt, chunk), partial(long_steps.defer_chunk, hunt, chunk))
 
 
 def _extend_chunk(hunt: Hunt, chunk: HuntChunk, until: datetime) -> bool:
-    still = wanted(hunt).update(lease_until=until)
+    still = still_active(hunt).update(lease_until=until)
     HuntChunk.objects.filter(pk=chunk.pk).update(lease_until=until)
     return bool(still)
 
@@ -135,25 +135,25 @@ def _shrink(hunt: Hunt, document: ScenarioDocument) -> bool:
     if shrinking["state"] in minimization.OVER:
         _keep_runs(hunt, document, shrinking)
         return False
-    stored = wanted(hunt).update(
+    stored = still_active(hunt).update(
         shrinking=shrinking, lease_until=lease(), turn_until=timezone.now(), attempts=0)
     announce(hunt.pk, hunt.tally["done"], State.RUNNING)
     return bool(stored)
 
 
-def turn_beat(hunt: Hunt) -> Beat:
+def turn_beat(hunt: Hunt) -> LeaseHeartbeat:
     """Keeps the turn at the worst seed this task's while a schedule is tried."""
-    return Beat(partial(_extend_turn, hunt), partial(long_steps.defer_turn, hunt))
+    return LeaseHeartbeat(partial(_extend_turn, hunt), partial(long_steps.defer_turn, hunt))
 
 
 def _extend_turn(hunt: Hunt, until: datetime) -> bool:
-    return bool(wanted(hunt).update(lease_until=until, turn_until=until))
+    return bool(still_active(hunt).update(lease_until=until, turn_until=until))
 
 
 def _take_turn(hunt: Hunt) -> bool:
     """Make this step this task's, unless it is another's; Limit where it has killed its workers before."""
     now = timezone.now()
-    turn = wanted(hunt).filter(turn_until__lte=now)
+    turn = still_active(hunt).filter(turn_until__lte=now)
     if not turn.update(turn_until=lease(), lease_until=lease(), attempts=F("attempts") + 1):
         return False
     hunt.refresh_from_db()
@@ -167,7 +167,7 @@ def _keep_runs(hunt: Hunt, document: ScenarioDocument, shrinking: dict) -> None:
     """The Hunt is done: with a Run of the worst seed as it was, and one of the minimal schedule."""
     who = Who(hunt.owner, hunt.session_key, bool(hunt.session_key))
     with transaction.atomic():
-        if not wanted(hunt).update(shrinking=shrinking, state=State.DONE, finished=timezone.now()):
+        if not still_active(hunt).update(shrinking=shrinking, state=State.DONE, finished=timezone.now()):
             return
         facts = {"visibility": hunt.visibility, "scenario": hunt.scenario}
         worst = create_again(document, who, shrinking["seed"], id=_name(hunt, "worst"), **facts)

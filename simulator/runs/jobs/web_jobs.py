@@ -16,10 +16,10 @@ from django.utils import translation
 from simulator.engine.words import N_
 from simulator.runs import Mistake
 from simulator.runs.custom_systems import folder
-from simulator.runs.deduplication.single_flight import Together
+from simulator.runs.deduplication.single_flight import SingleFlight
 from simulator.runs.jobs import child, limits
 from simulator.runs.jobs.child import Job
-from simulator.runs.jobs.places import Busy, Claim, ProcessPool
+from simulator.runs.jobs.pool import Busy, Claim, ProcessPool
 from simulator.runs.jobs.process import Died, JobProcess, OutOfMemory, OutOfTime
 
 T = TypeVar("T")
@@ -102,7 +102,7 @@ def call(function: Callable[..., T], *arguments: object, time_factor: int = 1) -
     return cast(T, result)
 
 
-def shared(results: Together[K, T], key: K, function: Callable[..., T], *arguments: object) -> T:
+def shared(results: SingleFlight[K, T], key: K, function: Callable[..., T], *arguments: object) -> T:
     """Single-flight `call`. If the client that started the job disconnects, another waiting client restarts it."""
     while True:
         try:

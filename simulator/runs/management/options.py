@@ -41,5 +41,5 @@ def use_systems(path: Path | None, stderr: OutputWrapper) -> None:
     from simulator.runs.custom_systems import folder
 
     folder.refresh(path)
-    for error in folder.slips():
+    for error in folder.load_errors():
         stderr.write(error.sentence())

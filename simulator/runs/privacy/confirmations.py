@@ -51,7 +51,7 @@ def account_deletion_warnings(user: AbstractBaseUser, who: Who) -> list[Phrase]:
                      "event explanations and full exports will no longer be available for them."), names=names)] if names else [])]
 
 
-def of_sharing(item: Owned, visibility: str) -> Phrase | None:
+def sharing_warning(item: Owned, visibility: str) -> Phrase | None:
     """The private data revealed by giving `item`, of any model, this visibility. None if there is none."""
     if VISIBILITY_ORDER.index(Visibility(visibility)) <= VISIBILITY_ORDER.index(Visibility(item.visibility)):
         return None

@@ -43,23 +43,23 @@ class Hidden:
     bug: bool = False
 
 
-def discreet(value: Value, item: Owned, who: Who) -> Value:
+def redact(value: Value, item: Owned, who: Who) -> Value:
     """Redact `value`, a text or JSON about `item`, for `who`."""
     hidden = hidden_from(item, who)
     return value if hidden == Hidden() else cast(Value, _redacted(value, hidden, text=not isinstance(value, dict)))
 
 
-def discreet_document(item: Owned, who: Who) -> dict[str, object]:
+def redacted_document(item: Owned, who: Who) -> dict[str, object]:
     """The redacted document of `item`, still runnable. Raises Mistake (409) if running it needs a hidden bug."""
     if isinstance(item, Run):
         needs_known_bug(item, who)
-    return dict(discreet(item.document, item, who))
+    return dict(redact(item.document, item, who))
 
 
 def redacted_run(run: Run, who: Who) -> Run:
     """A redacted copy of `run` for export; never save it. The digest covers endpoint names, so it is removed with them."""
     seen = copy(run)
-    seen.document, seen.summary = discreet_document(run, who), discreet(run.summary, run, who)
+    seen.document, seen.summary = redacted_document(run, who), redact(run.summary, run, who)
     if hidden_from(run, who).endpoints:
         seen.digest, seen.summary = "", seen.summary and {name: value for name, value in seen.summary.items() if name != "digest"}
     return seen

@@ -30,7 +30,7 @@ class Bundle(NamedTuple):
     stride: int
 
 
-def carried(run: Run, bytes_at_most: int) -> Bundle:
+def bundle_of(run: Run, bytes_at_most: int) -> Bundle:
     """Pack `run`, sampling its requests or messages to fit `bytes_at_most` if possible. Raises Mistake above the hard limit."""
     return web_jobs.call(_bundle_of, run, bytes_at_most)
 

@@ -18,7 +18,7 @@ from simulator.runs.announce import announce
 from simulator.runs.jobs import web_jobs
 from simulator.runs.scheduling.leased_work import lease
 from simulator.runs.models import UNFINISHED, Comparison, Run, Scenario, State
-from simulator.runs.custom_systems.folder import engine_of, needs_sound
+from simulator.runs.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.quota import needs_quota
 from simulator.runs.recordings.storage import has_large_inputs, inputs_for
@@ -168,7 +168,7 @@ def _begin(run: Run) -> None:
 
 def _new(document: ScenarioDocument, who: Who, seed: int | None, journal: Iterable[Action], **fields) -> Run:
     """An unsaved Run within the budget of `who`; `journal` has been checked."""
-    needs_sound(document.document())
+    check_loadable(document.document())
     journal = list(journal)
     seed = document.seed if seed is None else seed
     if isinstance(seed, bool) or not isinstance(seed, int) or not 0 <= seed <= MAX_SEED:

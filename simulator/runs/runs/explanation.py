@@ -17,7 +17,7 @@ from simulator.runs.models import Run, State
 from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.runs.exports import STORY_EVENTS_AT_MOST
 from simulator.runs.runs.worker import prepare
-from simulator.runs.deduplication.single_flight import Together
+from simulator.runs.deduplication.single_flight import SingleFlight
 from simulator.runs.told import told
 
 KEPT = 4
@@ -33,7 +33,7 @@ AT_A_MOMENT = 8
 NOBODY = -1
 """The number of no event: whoever looks for it gets the whole story."""
 
-_answers = Together(64)
+_answers = SingleFlight(64)
 """A class that follows its teacher asks the same, all at once."""
 
 

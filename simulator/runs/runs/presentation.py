@@ -8,7 +8,7 @@ from simulator.engine.measure import compared
 from simulator.engine.system import registered
 from simulator.runs import codec
 from simulator.runs.access import Who, can_change, can_see, may_create
-from simulator.runs.privacy.redaction import discreet
+from simulator.runs.privacy.redaction import redact
 from simulator.runs.models import Run, Segment
 from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.runs.await_compiler import compiled_share
@@ -26,7 +26,7 @@ def run_json(run: Run, who: Who) -> dict:
 
     Asks the database nothing but what redaction.py needs, and that once.
     """
-    return discreet({
+    return redact({
         "id": str(run.id), "state": run.state, "compiled": compiled_share(run), "unattended": unattended(run),
         "title": in_language(run.document["title"]),
         "system": run.document["system"], "seed": run.seed,

@@ -26,9 +26,9 @@ from simulator.judges.consistency.staleness import staleness
 from simulator.runs import Phrase, codec
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
-from simulator.runs.scheduling.leased_work import Beat, Limit, WorkCancelled, ending_on_error, lease
+from simulator.runs.scheduling.leased_work import LeaseHeartbeat, Limit, WorkCancelled, ending_on_error, lease
 from simulator.runs.models import Run, Segment, State
-from simulator.runs.custom_systems.folder import engine_of, needs_sound
+from simulator.runs.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
 from simulator.runs.runs.identity import trace_key
@@ -39,7 +39,7 @@ from simulator.runs.runs.recompute import renew
 from simulator.runs.runs.sharing import advance, borrow, end, followers, summary_for, share
 from simulator.runs.told import kept
 from simulator.scenarios import play
-from simulator.scenarios.action_effect import changed
+from simulator.scenarios.action_effect import measure_effect
 from simulator.scenarios.document import parse
 
 ATTEMPTS_AT_MOST = 10
@@ -157,7 +157,7 @@ def _judged(older: dict | None, playing: play.Playing) -> dict | None:
 
 def prepare(run: Run) -> play.Playing:
     """An execution of `run` from its beginning, set up."""
-    needs_sound(run.document)
+    check_loadable(run.document)
     document = parse(run.document)
     playing = play.prepare(document, run.seed, [Action(**action) for action in run.journal], inputs_of(document))
     if run.engine_version != engine_of(run.document) or (run.older and run.older["digest"]):
@@ -187,7 +187,7 @@ def acted(run: Run, playing: play.Playing, store: "Store", until: float) -> dict
 
     document = parse(run.document)
     try:
-        found = changed(document, run.seed, [Action(**action) for action in run.journal], inputs_of(document), lived)
+        found = measure_effect(document, run.seed, [Action(**action) for action in run.journal], inputs_of(document), lived)
     except Limit:
         return {}
     return {CHANGE: found} if found else {}
@@ -221,7 +221,7 @@ class Store:
         self._batch: list[Segment] = []
         self._batch_bytes = 0
         self._flushed = float("-inf")
-        self.keep_lease = Beat(partial(_extend, run), None if between else partial(long_runs.defer, run))
+        self.keep_lease = LeaseHeartbeat(partial(_extend, run), None if between else partial(long_runs.defer, run))
 
     def add(self, segment) -> None:
         """Take a Segment of the engine; store it now or with the next."""

@@ -24,7 +24,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.announce import announce
 from simulator.runs.custom_systems import limits
-from simulator.runs.custom_systems.folder import custom_error_message, engine_of, folder_of, needs_sound
+from simulator.runs.custom_systems.folder import check_loadable, custom_error_message, engine_of, folder_of
 from simulator.runs.jobs import child, notes
 from simulator.runs.jobs.limits import out_of_memory
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentChunk, Hunt, HuntChunk, Run, State
@@ -72,7 +72,7 @@ def lease() -> datetime:
     return timezone.now() + timedelta(seconds=settings.DISTVIZ_LEASE_S)
 
 
-def wanted(row: Search) -> QuerySet:
+def still_active(row: Search) -> QuerySet:
     """A queryset with `row`, provided that it is unfinished and no newer generation of steps has taken over."""
     return type(row).objects.filter(pk=row.pk, generation=row.generation, state__in=UNFINISHED)
 
@@ -125,7 +125,7 @@ def take_step(kind: type[Search], key: UUID, generation: int, work: Callable[[Se
             queue(row.pk, row.generation, task_queue.CHAINS)
         return
     with ending_on_error(row, partial(finish_search, row), too_long):
-        needs_sound(row.document)
+        check_loadable(row.document)
         chains = work(row)
         if chains:
             queue(row.pk, generation, chains)
@@ -134,7 +134,7 @@ def take_step(kind: type[Search], key: UUID, generation: int, work: Callable[[Se
 def _restarted(row: Search, begin: Callable[[Search], None]) -> bool:
     """Reset the row for the current engine. Returns False if another task got there first."""
     with transaction.atomic():
-        if not wanted(row).update(generation=row.generation + 1, lease_until=lease()):
+        if not still_active(row).update(generation=row.generation + 1, lease_until=lease()):
             return False
         row.refresh_from_db()
         row.engine_version = engine_of(row.document)
@@ -188,7 +188,7 @@ def chunk_size(seconds_each: float | None, before: int, left: int) -> int:
     return min(fitting, GROWTH * max(1, before), left)
 
 
-class Beat:
+class LeaseHeartbeat:
     """Called frequently during a computation to renew the lease. Raises WorkCancelled if `extend` returns a false value.
 
     Inside `supervised`, the job's supervisor also renews the lease, however long the job goes without calling.
@@ -200,7 +200,7 @@ class Beat:
         self._next = time.monotonic() + self._every_s
 
     @contextmanager
-    def supervised(self) -> Iterator["Beat"]:
+    def supervised(self) -> Iterator["LeaseHeartbeat"]:
         """See jobs.notes.holding."""
         with notes.holding(self._lease):
             yield self

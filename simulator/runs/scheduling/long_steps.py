@@ -9,14 +9,14 @@ from simulator.runs.jobs.slots import SHORT_S
 from simulator.runs.models import Hunt
 from simulator.runs.runs import long_runs
 from simulator.runs.scheduling import task_queue
-from simulator.runs.scheduling.leased_work import Chunk, Search, lease, wanted
+from simulator.runs.scheduling.leased_work import Chunk, Search, lease, still_active
 
 
 def must_wait(row: Search) -> bool:
     """Whether a step of this search is long and cannot start yet; if so, its task has been queued again."""
     if (getattr(row, _duration(row)) or 0) < SHORT_S or (not long_runs.waiting().exists() and notes.reserve_slot()):
         return False
-    wanted(row).update(lease_until=lease())
+    still_active(row).update(lease_until=lease())
     _queue_again(row)
     return True
 
@@ -28,13 +28,13 @@ def defer_chunk(row: Search, chunk: Chunk) -> None:
 
 def defer_turn(hunt: Hunt) -> None:
     """Like `defer_chunk`, for a step that minimises a hunt's schedule."""
-    _defer(hunt, wanted(hunt).filter(attempts__gt=0), "turn_until")
+    _defer(hunt, still_active(hunt).filter(attempts__gt=0), "turn_until")
 
 
 def _defer(row: Search, held: QuerySet, until: str) -> None:
     with transaction.atomic():
         held.update(**{until: timezone.now()}, attempts=F("attempts") - 1)
-        wanted(row).update(**{_duration(row): max(getattr(row, _duration(row)) or 0, SHORT_S)}, lease_until=lease())
+        still_active(row).update(**{_duration(row): max(getattr(row, _duration(row)) or 0, SHORT_S)}, lease_until=lease())
     _queue_again(row)
 
 

@@ -22,7 +22,7 @@ class Choice(Part):
     title: Label | Labels
 
 
-class Freedom(Part):
+class EditableOption(Part):
     """An option that the player may change: to one of `choices`, or to a number from `least` to `most`."""
 
     path: str = Field(max_length=100)
@@ -69,7 +69,7 @@ def _replaced(node: JsonValue, path: str, value: Value) -> JsonValue:
     return placed(node if isinstance(node, dict) else {}, path, value)
 
 
-def validated(option: Freedom, value: object, field: str, language: str = "en") -> Value:
+def validated(option: EditableOption, value: object, field: str, language: str = "en") -> Value:
     """Return `value` if the player may set the option to it. Otherwise raise Mistake for `field`."""
     if option.allows(value):
         return value

@@ -9,7 +9,7 @@ from pydantic import JsonValue
 from simulator.engine.action import Action
 from simulator.engine.system import System
 from simulator.scenarios.challenges.evidence import Evidence, run_locally
-from simulator.scenarios.challenges.goal_judges import found, metrics_of
+from simulator.scenarios.challenges.goal_checks import check_goal, metrics_of
 from simulator.scenarios.challenges.goals import (
     BugGoal,
     ConsistencyGoal,
@@ -22,8 +22,8 @@ from simulator.scenarios.challenges.goals import (
     ObjectiveGoal,
     ServersGoal,
 )
-from simulator.scenarios.challenges.judging import require_short_run
-from simulator.scenarios.challenges.options import TAGS, Choice, Freedom, Value, value_at
+from simulator.scenarios.challenges.grading import require_short_run
+from simulator.scenarios.challenges.options import TAGS, Choice, EditableOption, Value, value_at
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.wants import at, chosen, followed, schema_of
 
@@ -31,7 +31,7 @@ MIN_CHANGE = 0.1
 """A metric becomes a goal only if it differs from the baseline by more than this fraction."""
 
 
-def proposed(document: ScenarioDocument, journal: tuple[Action, ...], base: ScenarioDocument) -> list[Goal]:
+def propose_goals(document: ScenarioDocument, journal: tuple[Action, ...], base: ScenarioDocument) -> list[Goal]:
     """The goals that `document` meets with `journal` and the unmodified `base` does not. Runs both in this process."""
     require_short_run(document, journal)
     require_short_run(base)
@@ -40,8 +40,8 @@ def proposed(document: ScenarioDocument, journal: tuple[Action, ...], base: Scen
 
 def proposals(evidence: Evidence, untouched: Evidence) -> list[Goal]:
     """Goals that `evidence` meets and `untouched` does not, most informative first, followed by optional constraints."""
-    goals = [goal for goal in _candidates(evidence, untouched) if found(goal, evidence).met and not found(goal, untouched).met]
-    return [*goals, *(goal for goal in _constraints(evidence) if found(goal, evidence).met)]
+    goals = [goal for goal in _candidates(evidence, untouched) if check_goal(goal, evidence).met and not check_goal(goal, untouched).met]
+    return [*goals, *(goal for goal in _constraints(evidence) if check_goal(goal, evidence).met)]
 
 
 def _candidates(evidence: Evidence, untouched: Evidence) -> Iterator[Goal]:
@@ -96,7 +96,7 @@ def bug_goal(config: dict[str, JsonValue]) -> list[Goal]:
 # Options
 
 
-def freedoms(system: System, base: dict[str, JsonValue], config: dict[str, JsonValue]) -> list[Freedom]:
+def editable_options(system: System, base: dict[str, JsonValue], config: dict[str, JsonValue]) -> list[EditableOption]:
     """The options in which `config` differs from `base`, with bounds taken from their schemas."""
     root = schema_of(system.config)
     options = []
@@ -107,11 +107,11 @@ def freedoms(system: System, base: dict[str, JsonValue], config: dict[str, JsonV
         title = str(titled.get("title") or path)[:40]
         choices = _choices(root, steps, base, schema)
         if choices:
-            options.append(Freedom(path=path, title=title, choices=choices))
+            options.append(EditableOption(path=path, title=title, choices=choices))
         elif "minimum" in schema and "maximum" in schema:
             values = [float(value) for side in (base, config) if isinstance(value := value_at(side, path), int | float)]
             least, most = max(schema["minimum"], min(values) / 2), min(schema["maximum"], max(values) * 2)
-            options.append(Freedom(path=path, title=title, least=floor(least) if least >= 1 else least, most=ceil(most)))
+            options.append(EditableOption(path=path, title=title, least=floor(least) if least >= 1 else least, most=ceil(most)))
     return options
 
 

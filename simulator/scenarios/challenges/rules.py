@@ -9,7 +9,7 @@ from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.scenarios.challenges.evidence import Evidence
 from simulator.scenarios.challenges.finding import Finding, at
-from simulator.scenarios.challenges.options import Freedom, placed, value_at
+from simulator.scenarios.challenges.options import EditableOption, placed, value_at
 from simulator.scenarios.content import Part
 from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -32,7 +32,7 @@ class Rules(Part):
     actions: list[Annotated[str, Field(max_length=50)]] = Field(default_factory=list, max_length=60)
     faults: int = Field(default=0, ge=0, le=FAULTS_AT_MOST)
     until_s: float | None = Field(default=None, gt=0)
-    options: list[Freedom] = Field(default_factory=list, max_length=12)
+    options: list[EditableOption] = Field(default_factory=list, max_length=12)
 
 
 def faults(system: System, journal: tuple[Action, ...]) -> int:

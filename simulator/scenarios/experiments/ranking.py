@@ -6,7 +6,7 @@ from typing import Literal, NamedTuple
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments import studied
+from simulator.scenarios.experiments import metric_replication
 from simulator.scenarios.experiments.axes import label_of, setting_of, unit_of
 from simulator.scenarios.experiments.headlines import NAMED_AT_MOST, joined, listed
 from simulator.scenarios.experiments.pairs import PackedColumn, Pair, diffs, lines, pairs_of
@@ -61,7 +61,7 @@ class PackedCell(NamedTuple):
 def answer(document: ScenarioDocument, plan: Plan, stored: Iterable[MetricCell]) -> tuple[MetricAnswer, dict[str, Phrase]]:
     """The result of a grid and its summary for each metric, from all its cells in order."""
     cells, compare_all = [_packed(cell) for cell in stored], all_pairs(document, plan)
-    compared, metrics = compared_axis(document, plan), studied.metrics(document, [cell.facts for cell in cells])
+    compared, metrics = compared_axis(document, plan), metric_replication.metrics(document, [cell.facts for cell in cells])
     points = [] if compared is None else [_point(at, numbers, cells, metrics, compare_all) for at, numbers in lines(plan, compared)]
     result: MetricAnswer = {"compared": compared, "measures": [metric["key"] for metric in metrics], "points": points,
                             "broken": sum(cell.facts["broken"] for cell in cells)}
@@ -77,8 +77,8 @@ def answer(document: ScenarioDocument, plan: Plan, stored: Iterable[MetricCell])
 
 
 def _packed(cell: MetricCell) -> PackedCell:
-    keys = studied.estimates(cell["facts"])
-    return PackedCell(cell["facts"], {key: PackedColumn(studied.column(cell["records"], key)) for key in keys})
+    keys = metric_replication.estimates(cell["facts"])
+    return PackedCell(cell["facts"], {key: PackedColumn(metric_replication.column(cell["records"], key)) for key in keys})
 
 
 def _point(at: Position, numbers: list[int], cells: Sequence[PackedCell], metrics: Sequence[Metric], compare_all: bool) -> MetricPoint:
@@ -119,7 +119,7 @@ def _rank(metric: Metric, line: Sequence[PackedCell], rows: Sequence[MetricPair]
 
 
 def _estimate(cell: PackedCell, key: str) -> Estimate | None:
-    return studied.estimates(cell.facts).get(key)
+    return metric_replication.estimates(cell.facts).get(key)
 
 
 # Sentences

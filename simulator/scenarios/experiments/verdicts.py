@@ -5,9 +5,9 @@ Experiments stored by older versions have no request counts; these are derived f
 
 from simulator.judges import objective as objectives
 from simulator.judges import service
-from simulator.judges.messages import held_with_messages, with_messages
-from simulator.judges.objective import Account, Held, Objective
-from simulator.judges.service import FAILURES_AT_MOST, Service, Users
+from simulator.judges.messages import slo_with_messages, with_messages
+from simulator.judges.objective import Objective, RequestCounts, SloResult
+from simulator.judges.service import FAILURES_AT_MOST, LoadVerdict, Users
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.results import LatencyFacts, Plan
 
@@ -30,7 +30,7 @@ def _request_counts(facts: LatencyFacts) -> tuple[int, int]:
     return facts["requests"] - failed, failed
 
 
-def served(facts: LatencyFacts | None, objective: Objective | None) -> Service | None:
+def served(facts: LatencyFacts | None, objective: Objective | None) -> LoadVerdict | None:
     """Whether the load was served. None before the first seed."""
     if not facts or facts["stable"] is None:
         return None
@@ -41,15 +41,15 @@ def served(facts: LatencyFacts | None, objective: Objective | None) -> Service |
                          facts["stable"])
 
 
-def check_slo(facts: LatencyFacts | None, objective: Objective | None) -> Held | None:
+def check_slo(facts: LatencyFacts | None, objective: Objective | None) -> SloResult | None:
     """Check the cell against the SLO. None if there is no SLO or nothing was measured against it."""
     if objective is None or not facts or facts["stable"] is None or (within := facts.get("within")) is None:
         return None
     succeeded, failed = _request_counts(facts)
     total = facts.get("asked", succeeded + failed)
-    requests = objectives.judge(objective, facts["stable"], Account(total, round(within["mean"] * total), failed))
+    requests = objectives.judge(objective, facts["stable"], RequestCounts(total, round(within["mean"] * total), failed))
     requests = objectives.unless(requests, service.stuck(_users(facts), objective.failure_share))
-    return held_with_messages(requests, facts.get("messages", {}), objective.failure_share)
+    return slo_with_messages(requests, facts.get("messages", {}), objective.failure_share)
 
 
 def _users(facts: LatencyFacts) -> Users:

@@ -12,11 +12,11 @@ import numpy as np
 from simulator.engine.chance import key
 from simulator.engine.clock import NEVER, S
 from simulator.engine.words import N_
+from simulator.parts.jit.tables import Table, table_of
 from simulator.parts.load import laws
 from simulator.parts.load.options import DeterministicService
-from simulator.parts.machine_code.tables import Table, table_of
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import Drawn
+from simulator.systems.architecture.diagram import Drawn
 from simulator.systems.architecture.kernel.enums import Opcode, Outcome, RetryMode, ThreadUse, ThreatKind
 from simulator.systems.architecture.kernel.feature_records import Threat
 from simulator.systems.architecture.kernel.layout import State

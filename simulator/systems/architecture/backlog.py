@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from simulator.judges.service import PATIENCE
-from simulator.parts.machine_code.tables import Ints, Table
+from simulator.judges.service import HANG_FACTOR
+from simulator.parts.jit.tables import Ints, Table
 from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outcome, Recovery, RetryMode, Stage
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Task
@@ -99,7 +99,7 @@ def open_messages(state: State) -> tuple[Ints, Ints]:
     rows = _measured(state, _undelivered_messages(state))
     longest = state.nodes["longest_processing"]
     limits = np.where(state.endpoints["delivers_message"][tasks["endpoint"][rows]] > 0, longest[tasks["node"][rows]], longest.max())
-    return _count_by_node(state, rows), _count_by_node(state, rows[now_ns - tasks["sent"][rows] > PATIENCE * limits])
+    return _count_by_node(state, rows), _count_by_node(state, rows[now_ns - tasks["sent"][rows] > HANG_FACTOR * limits])
 
 
 def _measured(state: State, rows: Ints) -> Ints:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from simulator.engine.words import N_
 from simulator.systems.architecture.bottleneck import FAULTS, Bottleneck
 from simulator.systems.architecture.bottleneck import SATURATED as FULL
-from simulator.systems.architecture.drawing import Drawn
+from simulator.systems.architecture.diagram import Drawn
 
 UNSATURATED = {
     "cores": N_("No component is saturated. {part} would saturate first: {share} % of its cores are in use."),

@@ -15,7 +15,7 @@ import numpy as np
 from simulator.parts.load import laws
 from simulator.parts.load.options import Service
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import Clients, Drawn, Link, QueuePart
+from simulator.systems.architecture.diagram import Clients, Drawn, Link, QueuePart
 from simulator.systems.architecture.steps import Call, Step
 from simulator.systems.architecture.validation import calls, endpoint_names
 

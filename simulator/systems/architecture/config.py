@@ -5,14 +5,14 @@ from typing import Literal
 from pydantic import Field, ValidationInfo, field_validator
 
 from simulator.engine.words import N_
-from simulator.parts.balancing.choice import chooses
+from simulator.parts.balancing.choice import has_strategy
 from simulator.parts.load.options import Exponential
 from simulator.parts.options import CHOSEN, NemesisOptions, Option, quantity
-from simulator.systems.architecture.drawing import (
-    INSTANCES_AT_MOST,
+from simulator.systems.architecture.diagram import (
     LAMBDA,
+    MAX_COMPONENTS,
+    MAX_INSTANCES,
     MAX_USERS,
-    PARTS_AT_MOST,
     BalancerPart,
     Clients,
     Drawn,
@@ -71,7 +71,7 @@ class Config(Option, title=N_("Architecture")):
     __doc__ = N_("Services, caches, queues and databases that call each other.")
 
     parts: list[Drawn] = Field(
-        _shop(), title=N_("Components"), description=N_("Components"), min_length=1, max_length=PARTS_AT_MOST, validate_default=True,
+        _shop(), title=N_("Components"), description=N_("Components"), min_length=1, max_length=MAX_COMPONENTS, validate_default=True,
         json_schema_extra={"unit": "", "source": CHOSEN, "input": "drawing", "draws": ["links"]})
     links: list[Link] = quantity([], N_("Links"), max_length=1000, about=N_("Links with non-default settings."))
     zones: Zones = quantity(Zones(), N_("Zones"))
@@ -111,7 +111,7 @@ class Config(Option, title=N_("Architecture")):
     def _check_components(cls, parts: list[Drawn]) -> list[Drawn]:
         check_names(parts)
         check_calls(parts)
-        if sum(map(instance_count, parts)) > INSTANCES_AT_MOST:
+        if sum(map(instance_count, parts)) > MAX_INSTANCES:
             raise ValueError(N_("The total number of instances must not exceed 1,000."))
         if sum(part.people for part in parts if part.kind == "clients") > MAX_USERS:
             raise ValueError(N_("The total number of users must not exceed 2,000,000."))
@@ -143,4 +143,4 @@ class Config(Option, title=N_("Architecture")):
 
 
 for _option in (BalancerPart, Config):
-    chooses(_option)
+    has_strategy(_option)

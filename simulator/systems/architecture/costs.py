@@ -13,7 +13,7 @@ from simulator.parts.costs import lookup_table
 from simulator.parts.load import laws
 from simulator.systems.architecture.call_graph import CallGraph
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import Clients, instance_count
+from simulator.systems.architecture.diagram import Clients, instance_count
 from simulator.systems.architecture.flow import Flow
 from simulator.systems.architecture.kernel.enums import TIME_USES
 from simulator.systems.architecture.kernel.feature_records import Bucket, CacheEntry, Function, SideEffect

@@ -5,7 +5,7 @@ from bisect import bisect_left, bisect_right
 import numpy as np
 from numpy.typing import NDArray
 
-from simulator.judges.objective import Account
+from simulator.judges.objective import RequestCounts
 from simulator.systems.architecture.backlog import Backlog, current_backlog
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.usage import Snapshot, billed, snapshot
@@ -19,7 +19,7 @@ class Evidence:
 
     def __init__(self, state: State) -> None:
         self.times: list[int] = []  # of the observations, ascending
-        self.accounts: list[tuple[int, Account]] = []  # (time, account), if the run has an objective
+        self.accounts: list[tuple[int, RequestCounts]] = []  # (time, account), if the run has an objective
         self.billed_in_warm_up = billed(state)
         self.longest_queue = np.zeros(len(state.nodes), np.int64)  # of each instance
         self._queues: list[NDArray[np.int32]] = []

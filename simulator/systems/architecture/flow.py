@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from math import exp, inf, log
 
 from simulator.systems.architecture.call_graph import DELIVER, HUGE, CallGraph, Key, Profile
-from simulator.systems.architecture.drawing import Clients, Drawn
+from simulator.systems.architecture.diagram import Clients, Drawn
 
 QUEUE_CORES = 4
 

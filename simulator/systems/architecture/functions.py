@@ -6,10 +6,10 @@ import numpy as np
 
 from simulator.engine.chance import key
 from simulator.engine.clock import NEVER, S
+from simulator.parts.jit.tables import Floats, Grid, Ints, Table, new_grid, table_of
 from simulator.parts.load import laws
-from simulator.parts.machine_code.tables import Floats, Grid, Ints, Table, new_grid, table_of
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import FunctionPart
+from simulator.systems.architecture.diagram import FunctionPart
 from simulator.systems.architecture.kernel.enums import ReuseOrder
 from simulator.systems.architecture.kernel.feature_records import Environment, Function, Pool, RedeliveryPolicy
 from simulator.systems.architecture.kernel.layout import AUTOSCALER_TICKS, HISTOGRAM_MINUTES

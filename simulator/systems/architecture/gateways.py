@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.clock import S
+from simulator.parts.jit.tables import Table, table_of
 from simulator.parts.load.options import DeterministicService
-from simulator.parts.machine_code.tables import Table, table_of
 from simulator.systems.architecture import attacks
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import Drawn, GatewayPart
+from simulator.systems.architecture.diagram import Drawn, GatewayPart
 from simulator.systems.architecture.kernel.enums import Opcode, ThreadUse, ThreatKind
 from simulator.systems.architecture.kernel.feature_records import RateLimiter
 from simulator.systems.architecture.kernel.records import Op

@@ -12,7 +12,7 @@ from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.parts.load.options import Arrivals
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import Drawn
+from simulator.systems.architecture.diagram import Drawn
 from simulator.systems.architecture.queues import pending
 from simulator.systems.architecture.recorded import recorded
 from simulator.systems.architecture.validation import calls

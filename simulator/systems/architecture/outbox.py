@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from simulator.systems.architecture.drawing import Drawn, QueuePart, StorePart
+from simulator.systems.architecture.diagram import Drawn, QueuePart, StorePart
 from simulator.systems.architecture.kernel.enums import Opcode, Recovery, RetryMode, ThreadUse
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Op

@@ -13,7 +13,7 @@ from simulator.parts.load import laws
 from simulator.parts.load.options import Service
 from simulator.systems.architecture import attacks, gateways, outbox
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import CachePart, Clients, Drawn, QueuePart, ServicePart, StorePart
+from simulator.systems.architecture.diagram import CachePart, Clients, Drawn, QueuePart, ServicePart, StorePart
 from simulator.systems.architecture.kernel.enums import Opcode, Recovery, RetryMode, Routing, ThreadUse
 from simulator.systems.architecture.kernel.records import Endpoint, Op
 from simulator.systems.architecture.steps import Call, Saga, Step, Together

@@ -7,7 +7,7 @@ import numpy as np
 
 from simulator.judges.messages import Messages
 from simulator.judges.service import HANGING_AT_LEAST
-from simulator.parts.machine_code.tables import Ints, Table
+from simulator.parts.jit.tables import Ints, Table
 from simulator.systems.architecture.backlog import Backlog, open_messages
 from simulator.systems.architecture.failures import ASYNCHRONOUS
 from simulator.systems.architecture.kernel.layout import nodes_of

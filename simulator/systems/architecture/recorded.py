@@ -6,8 +6,8 @@ from types import SimpleNamespace
 import numpy as np
 
 from simulator.engine.words import N_
+from simulator.parts.jit.tables import Ints
 from simulator.parts.load import laws
-from simulator.parts.machine_code.tables import Ints
 from simulator.systems.architecture.config import Config
 
 MAX_KEYS = 100_000

@@ -12,9 +12,9 @@ from simulator.engine.simulation import Plan
 from simulator.engine.system import System
 from simulator.judges.load import account
 from simulator.judges.tail import NOTHING
-from simulator.parts.machine_code.tables import Floats, Ints
+from simulator.parts.jit.tables import Floats, Ints
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import instance_count
+from simulator.systems.architecture.diagram import instance_count
 from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES
 from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.simulation import Architecture

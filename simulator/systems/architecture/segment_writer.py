@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 from simulator.engine.clock import MS, NEVER
 from simulator.engine.rows import CUT, DELIVERED, IN_FLIGHT, LOST
 from simulator.engine.simulation import Plan
-from simulator.parts.machine_code.tables import Bools, Ints
+from simulator.parts.jit.tables import Bools, Ints
 from simulator.systems.architecture.backlog import Backlog, current_backlog
 from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, NodeState, Outcome, Stage, Undelivered
 from simulator.systems.architecture.kernel.layout import LogColumn, State, nodes_of

@@ -16,8 +16,8 @@ from simulator.engine.standstill import StandstillDetector
 from simulator.engine.system import System
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
+from simulator.parts.jit.tables import Ints
 from simulator.parts.load import laws
-from simulator.parts.machine_code.tables import Ints
 from simulator.systems.architecture import invariants, span
 from simulator.systems.architecture.backlog import Backlog, current_backlog
 from simulator.systems.architecture.config import Config

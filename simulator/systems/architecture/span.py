@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
+from simulator.parts.jit.tables import Ints
 from simulator.parts.load.histogram import Histogram
-from simulator.parts.machine_code.tables import Ints
 from simulator.systems.architecture.invariants import violations
 from simulator.systems.architecture.kernel.enums import Outcome
 from simulator.systems.architecture.result_types import Percentiles, SpanRequests, SpanSummary, metric

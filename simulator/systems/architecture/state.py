@@ -8,15 +8,15 @@ import numpy as np
 from simulator.engine.chance import key
 from simulator.engine.clock import MS, S
 from simulator.parts.balancing.strategies import MEMORY_COLUMNS, SHARED_CELLS, SLOTS, TRUTH_COLUMNS
+from simulator.parts.jit.tables import Floats, Ints, Table, concatenated, new_grid, new_table, table_of
 from simulator.parts.load import laws
 from simulator.parts.load.histogram import BUCKETS
 from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING
-from simulator.parts.machine_code.tables import Floats, Ints, Table, concatenated, new_grid, new_table, table_of
-from simulator.systems.architecture import drawing
+from simulator.systems.architecture import diagram
 from simulator.systems.architecture.attacks import threat_table
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.drawing import CachePart, Clients, Drawn, instance_count
+from simulator.systems.architecture.diagram import CachePart, Clients, Drawn, instance_count
 from simulator.systems.architecture.functions import MAX_FUNCTION_DURATION, function_arrays, redelivery_table, unreserved_limit
 from simulator.systems.architecture.gateways import rate_limiter_table, tracks_connections
 from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, TIME_USES
@@ -230,7 +230,7 @@ class _BalancingArrays(TypedDict):
 def _balancing_arrays(program: Program, seed: int, nodes: Table[Node], users: int) -> _BalancingArrays:
     """The links and the arrays of their strategies. Also assigns core slots to the nodes behind load-aware strategies."""
     options = {(link.source, link.target): link for link in program.config.links}
-    links = [_link(program, seed, *ends, options.get(ends) or drawing.Link()) for ends in program.links]
+    links = [_link(program, seed, *ends, options.get(ends) or diagram.Link()) for ends in program.links]
     params, load_aware = np.zeros((len(links), 16)), list[int]()
     for link_id, (link, strategy) in enumerate(zip(links, program.strategies, strict=True)):
         values = strategy.params(program.strategy_options[link_id])
@@ -258,7 +258,7 @@ def _balancing_arrays(program: Program, seed: int, nodes: Table[Node], users: in
         params=params)
 
 
-def _link(program: Program, seed: int, source: str, target: str, options: drawing.Link) -> Link:
+def _link(program: Program, seed: int, source: str, target: str, options: diagram.Link) -> Link:
     link = Link(
         source=program.names.index(source),
         target=program.names.index(target),

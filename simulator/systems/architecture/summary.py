@@ -5,10 +5,10 @@ import numpy as np
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import MS, S
 from simulator.engine.words import N_
+from simulator.parts.jit.tables import Floats
 from simulator.parts.load.histogram import Histogram
-from simulator.parts.machine_code.tables import Floats
 from simulator.systems.architecture.attacks import threat_metrics
-from simulator.systems.architecture.drawing import Drawn, FunctionPart, instance_count
+from simulator.systems.architecture.diagram import Drawn, FunctionPart, instance_count
 from simulator.systems.architecture.invariants import applicable_invariants, violations
 from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES, TIME_USES, Outcome, TimeUse
 from simulator.systems.architecture.kernel.feature_records import Pool

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from simulator.engine.words import N_
 from simulator.parts.options import Option, quantity
-from simulator.systems.architecture.drawing import Drawn
+from simulator.systems.architecture.diagram import Drawn
 
 
 def _component(title: str) -> str:

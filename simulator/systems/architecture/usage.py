@@ -8,9 +8,9 @@ from typing import NamedTuple
 import numpy as np
 
 from simulator.engine.clock import NEVER, S
-from simulator.parts.machine_code.tables import Bools, Floats, Ints
+from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.backlog import Backlog
-from simulator.systems.architecture.drawing import Drawn
+from simulator.systems.architecture.diagram import Drawn
 from simulator.systems.architecture.kernel.enums import NodeState
 from simulator.systems.architecture.kernel.layout import State
 

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from graphlib import CycleError, TopologicalSorter
 
 from simulator.engine.words import N_
-from simulator.systems.architecture.drawing import BalancerPart, CachePart, Drawn, GatewayPart, QueuePart
+from simulator.systems.architecture.diagram import BalancerPart, CachePart, Drawn, GatewayPart, QueuePart
 from simulator.systems.architecture.outbox import publications
 from simulator.systems.architecture.steps import Call, Step
 from simulator.systems.architecture.steps import Part as SagaStep

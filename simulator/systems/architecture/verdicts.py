@@ -11,11 +11,11 @@ import numpy as np
 from simulator.judges import load as loads
 from simulator.judges import objective as objectives
 from simulator.judges import service, stability
-from simulator.judges.messages import Queues, held_with_messages, with_messages
-from simulator.judges.service import Service, Users
+from simulator.judges.messages import Queues, slo_with_messages, with_messages
+from simulator.judges.service import LoadVerdict, Users
 from simulator.judges.stability import Stability
 from simulator.judges.tail import NOTHING, Tail, counted
-from simulator.parts.machine_code.tables import Bools, Floats, Ints
+from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture import queues
 from simulator.systems.architecture.backlog import Backlog, Unfinished, open_requests, unfinished
 from simulator.systems.architecture.diagnosis import bottleneck, bottleneck_report, describe, last_quarter
@@ -170,7 +170,7 @@ def hanging_users(run: Run, work: Unfinished) -> Users:
     return Users(int((clients["closed_users"][senders] > 0).sum()), int(clients["closed_users"][clients["hostile"] == 0].sum()))
 
 
-def _served(run: Run, requests: Requests, assessment: Assessment, missed: int, messages: Queues) -> Service:
+def _served(run: Run, requests: Requests, assessment: Assessment, missed: int, messages: Queues) -> LoadVerdict:
     """Whether enough of the requests and messages were processed."""
     allowed, sent = loads.allowed_failure_share(run.objective), requests.ok + requests.failed + len(assessment.unfinished.open)
     verdict = loads.served(requests, run.objective, assessment.stability, missed, sent)
@@ -193,7 +193,7 @@ def verdicts(run: Run) -> Verdicts:
     served, objective = _served(run, requests, assessment, missed, messages), None
     if run.objective is not None:
         account, allowed = loads.account(requests, run.objective, missed), run.objective.failure_share
-        met = held_with_messages(objectives.judge(run.objective, steady.stable, account), messages, allowed)
+        met = slo_with_messages(objectives.judge(run.objective, steady.stable, account), messages, allowed)
         met = objectives.unless(met, service.stuck(hanging_users(run, work), allowed))
         objective = objectives.report(run.objective, met, account, run.evidence.accounts)
     limit = bottleneck(run, work.backlog, assessment.growing)

@@ -6,8 +6,8 @@ import numpy as np
 
 from simulator.judges import load, stability
 from simulator.judges import objective as objectives
-from simulator.judges.objective import Account, Objective
-from simulator.judges.service import Service
+from simulator.judges.objective import Objective, RequestCounts
+from simulator.judges.service import LoadVerdict
 from simulator.judges.stability import Stability
 from simulator.judges.tail import NOTHING, Tail, counted
 from simulator.systems.load_balancer import queues
@@ -26,7 +26,7 @@ class Judged(Protocol):
     warm_ns: int
     mean_demand_ns: float
     objective: Objective | None
-    accounts: list[tuple[int, Account]]
+    accounts: list[tuple[int, RequestCounts]]
 
 
 def verdict(run: Judged, since_ns: int) -> Stability:
@@ -82,7 +82,7 @@ class Requests:
 
     def open_longer_than(self, ns: int) -> int:
         """The number of open requests that have waited for a response for longer than this."""
-        return queues.older(self._run.state, self._run.now_ns + self._run.overrun_ns, self._run.warm_ns, ns)
+        return queues.count_older_than(self._run.state, self._run.now_ns + self._run.overrun_ns, self._run.warm_ns, ns)
 
 
 def tail(state: State) -> Tail:
@@ -98,14 +98,14 @@ def unanswered(run: Judged) -> int:
     return load.unanswered(Requests(run))
 
 
-def served(run: Judged, stability: Stability) -> Service:
+def served(run: Judged, stability: Stability) -> LoadVerdict:
     """Whether enough of the requests succeeded."""
     requests = Requests(run)
     measured = sent(run.state) - run.recorder.sent_before if run.now_ns >= run.warm_ns else 0
     return load.served(requests, run.objective, stability, load.unanswered(requests), measured)
 
 
-def account(run: Judged, objective: Objective, missed: int, latencies: Tail | None = None) -> Account:
+def account(run: Judged, objective: Objective, missed: int, latencies: Tail | None = None) -> RequestCounts:
     """The SLO account so far: see judges.load.account."""
     return load.account(Requests(run), objective, missed, latencies)
 
@@ -115,7 +115,7 @@ def held(run: Judged, stable: bool) -> dict[str, object] | None:
     objective = run.objective
     if objective is None:
         return None
-    return objectives.told(objective, stable, account(run, objective, unanswered(run)), run.accounts)
+    return objectives.evaluate_as_json(objective, stable, account(run, objective, unanswered(run)), run.accounts)
 
 
 def take_account(run: Judged) -> None:

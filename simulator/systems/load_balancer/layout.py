@@ -9,7 +9,7 @@ from simulator.parts.balancing.outcomes import (  # noqa: F401  (kernel and orac
 )
 from simulator.parts.balancing.strategies import MEMORY_COLUMNS, SHARED_CELLS, TRUTH_COLUMNS
 from simulator.parts.load.workload import AHEAD, ATTEMPT_DRAWS, FIRST_ATTACK  # noqa: F401
-from simulator.parts.machine_code.records import joined as _joined, record as _record
+from simulator.parts.jit.records import joined as _joined, record as _record
 
 CELLS = _record(
     "now sequence room events next_arrival arrival_sequence free_request free_rows "

@@ -35,7 +35,7 @@ def known_by_levels(state: State) -> bool:
     return not state.rules["pooled"][0] and state.cores.shape[1] == 0
 
 
-def older(state: State, now_ns: int, warm_ns: int, than_ns: int) -> int:
+def count_older_than(state: State, now_ns: int, warm_ns: int, than_ns: int) -> int:
     """The number of requests sent after the warm-up that have been in the system for longer than `than_ns`."""
     in_flight = (state.pool["stage"] != NOWHERE) & (state.pool["attempt"] == 0) & (state.pool["outcome"] == IN_SYSTEM)
     sent = state.pool["sent"][in_flight]

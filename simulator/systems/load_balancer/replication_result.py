@@ -7,7 +7,7 @@ from numpy.typing import NDArray
 
 from simulator.engine.clock import S
 from simulator.engine.replication import Replication
-from simulator.judges.objective import Account
+from simulator.judges.objective import RequestCounts
 from simulator.judges.stability import Stability
 from simulator.judges.tail import Tail
 from simulator.systems.load_balancer.layout import OK, OUTCOMES
@@ -36,7 +36,7 @@ class Measured:
     server_ns: float
     unanswered: int
     latencies: Tail
-    account: Account | None
+    account: RequestCounts | None
     late: int = 0
 
 

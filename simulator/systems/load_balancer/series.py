@@ -78,13 +78,13 @@ def play(series: Series, order: Order) -> Replication:
     before, after = np.zeros((2, index.COUNTERS), np.int64)
     if order.warm_ns:
         run.advance_through(series.before, levels[:warm + 1])
-        series.measure(run.address, order.warm_ns, service.PATIENCE, series.thresholds, index.NO_BUCKETS, before)
+        series.measure(run.address, order.warm_ns, service.HANG_FACTOR, series.thresholds, index.NO_BUCKETS, before)
         order.beat()
     run.advance_through(stops[warm:], levels[warm:])
     if order.levels_only:
         result = Replication({}, {}, {}, True, "", {}, NOTHING, 0, 0, stops, levels[:, 0])
     else:
-        series.measure(run.address, run.now_ns, service.PATIENCE, series.thresholds, _buckets, after)
+        series.measure(run.address, run.now_ns, service.HANG_FACTOR, series.thresholds, _buckets, after)
         counts = after.tolist()
         stable = _verdict(series, levels, counts)
         result = replication(_measured(run, counts, (after - before).tolist()), stable, stops, levels[:, 0], warm)

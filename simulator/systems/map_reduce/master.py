@@ -103,7 +103,7 @@ class Master(Node[Config]):
 
     def on_in_charge(self, m: InCharge, src: str) -> None:
         """Become the active master, or a standby if the request was rejected."""
-        for job in [about for name, about in self.timers if name == "charge"]:
+        for job in [key[1] for key in self.timers if key[0] == "charge"]:
             self.cancel_timer("charge", job)
         if m.epoch < self.epoch or (self.active and m.epoch == self.epoch):
             return

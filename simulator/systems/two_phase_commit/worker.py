@@ -6,7 +6,7 @@ Until it has voted it may abort its part of a transaction whenever it likes: it 
 from typing import NamedTuple
 
 from simulator.engine.words import N_
-from simulator.systems.two_phase_commit.locks import Waiting, free, granted, next_in_turn, released
+from simulator.systems.two_phase_commit.locks import Waiting, free, granted, next_grantable, released
 from simulator.systems.two_phase_commit.log import Logging, latest, without
 from simulator.systems.two_phase_commit.messages import Ping, Refused, Worked
 from simulator.systems.two_phase_commit.tally import tally
@@ -97,7 +97,7 @@ class Worker(Logging):
 
     def serve_queue(self):
         """Give what is free now to those whose turn it is."""
-        while (txn := next_in_turn(self.locks, self.waiting)) is not None:
+        while (txn := next_grantable(self.locks, self.waiting)) is not None:
             key, write, since_ns = self.waiting[txn]
             self.cancel_timer("lock", txn)
             tally(self.cluster).lock_wait.end(self.id, txn)

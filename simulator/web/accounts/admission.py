@@ -95,7 +95,7 @@ def _complete_address(user: User, address: str) -> None:
     if user.email or not address or not user.is_active:
         return
     if holders := _holders(address):
-        log.warning("the accounts %r and %r belong to one person: see 'Duplicate accounts' in docs/administration.md",
+        log.warning("the accounts %r and %r belong to one person: see 'Duplicate accounts' in docs/operations/administration.md",
                     user.username, holders[0].username)
         return
     user.email = address

@@ -20,7 +20,7 @@ from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, 
 from simulator.web.admin import accounts, challenges, editor, home_page, story, version_history, work_actions  # noqa: F401  accounts register themselves
 from simulator.web.admin.admin_import import documents
 from simulator.web.admin.lists import ByMaker, BySystem, maker, system_of, titled
-from simulator.web.slo_text import promise
+from simulator.web.slo_text import format_slo
 from simulator.web.who import who_of
 
 admin.site.site_header = admin.site.site_title = "distviz"
@@ -99,12 +99,12 @@ class ScenarioAdmin(admin.ModelAdmin):
 
     def get_search_results(self, request, queryset, search_term):
         """Also by the title, in either language."""
-        return search.called(queryset, search_term, *self.search_fields), False
+        return search.matching(queryset, search_term, *self.search_fields), False
 
     @admin.display(description=__("SLO"))
     def objective(self, scenario):
         """What its clients are promised."""
-        return promise(scenario.document.get("objective"))
+        return format_slo(scenario.document.get("objective"))
 
     def has_change_permission(self, request, obj=None):
         """Built-in Scenarios stay as their files say."""
@@ -270,7 +270,7 @@ class WorkAdmin(LookedAt):
 
     def get_search_results(self, request, queryset, search_term):
         """Also by the title, in either language."""
-        return search.called(queryset, search_term, *self.search_fields), False
+        return search.matching(queryset, search_term, *self.search_fields), False
 
     def render_change_form(self, request, context, *rest, obj=None, **more):
         """Under the title that it has elsewhere."""

@@ -89,7 +89,7 @@ def challenges(rows: Iterable[Challenge], who: Who, assignment: Assignment | Non
     return sorted(items, key=lambda item: (item["level"], item["order"], item["key"]))
 
 
-def played(run: Run, who: Who) -> dict[str, object] | None:
+def attempt_json(run: Run, who: Who) -> dict[str, object] | None:
     """The stage's data about the challenge that `run` belongs to, or None."""
     attempt = service.attempt_of(run)
     if attempt is None or not access.can_see(who, attempt.challenge):

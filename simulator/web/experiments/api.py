@@ -49,7 +49,7 @@ class Proposal(Api):
                parameters=[OpenApiParameter("scenario", str, required=True)])
     def get(self, request):
         row = lookup.scenario(request.query_params.get("scenario", ""), self.who)
-        return Response(service.discreet(experiment_presentation.proposal(row.document, self.who), row, self.who))
+        return Response(service.redact(experiment_presentation.proposal(row.document, self.who), row, self.who))
 
 
 class OneExperiment(Api):

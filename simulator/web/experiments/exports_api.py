@@ -17,7 +17,7 @@ from simulator.web.api.schema import BINARY, operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.experiments import notebook, report
 from simulator.web.runs.exports_api import WHOLE_BYTES, as_csv, download
-from simulator.web.sharing.display import STRANGE
+from simulator.web.sharing.display import ANONYMOUS
 
 PARQUET = "application/vnd.apache.parquet"
 PIECE_BYTES = 1024 * 1024
@@ -64,7 +64,7 @@ class Table(Api):
 
 
 def _discreet(rows: list[dict], row: Experiment, who) -> list[dict]:
-    return service.discreet({"rows": rows}, row, who)["rows"]
+    return service.redact({"rows": rows}, row, who)["rows"]
 
 
 def _csv(view: type[Table], row: Experiment, who) -> Iterator[str]:
@@ -147,8 +147,8 @@ class Report(Table):
                parameters=CONFIRM)
     def get(self, request, id):
         row = self.experiment(id)  # like the HTML file of a run, a report is made to be sent to others
-        service.needs_consent(service.of_sharing(row, str(Visibility.UNLISTED)), confirmed(request))
-        return self.file(id, web_jobs.call(report.html, row, STRANGE), "html", "text/html; charset=utf-8")
+        service.needs_consent(service.sharing_warning(row, str(Visibility.UNLISTED)), confirmed(request))
+        return self.file(id, web_jobs.call(report.html, row, ANONYMOUS), "html", "text/html; charset=utf-8")
 
 
 class Notebook(Table):

@@ -23,7 +23,7 @@ from django.shortcuts import render
 
 from simulator.runs import access, service
 from simulator.runs.models import Experiment, Recording, Run
-from simulator.runs.gallery.search import called
+from simulator.runs.gallery.search import matching
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.experiments import presentation as experiment_presentation
@@ -41,7 +41,7 @@ def experiments(request: HttpRequest):
     """One's own experiments."""
     who = remembered(request)
     words = request.GET.get("q", "")
-    rows = called(access.mine(who, Experiment.objects.select_related("scenario").order_by("-created")), words)
+    rows = matching(access.mine(who, Experiment.objects.select_related("scenario").order_by("-created")), words)
     listed = Paginator(rows, EXPERIMENTS_A_PAGE).get_page(request.GET.get("page"))
     listed.object_list = experiment_presentation.entries(listed.object_list, who)
     return render(request, "experiments.html", {"page": listed, "words": words, "page_data": data_of(request, runs=[])})
@@ -68,10 +68,10 @@ def _subject(request: HttpRequest, who) -> tuple[dict | None, dict | None, dict 
     """(CARD or null, the document that is varied or null, ENTRY of the experiment that is made again or null)."""
     if request.GET.get("experiment"):
         row = lookup.experiment(request.GET["experiment"], who)
-        return _card(row, who), service.discreet_document(row, who), experiment_presentation.entry(row, who)
+        return _card(row, who), service.redacted_document(row, who), experiment_presentation.entry(row, who)
     if request.GET.get("run"):
         run = lookup.run(request.GET["run"], who)
-        return _card(run, who), service.parsed(service.discreet_document(run, who)).document(), None
+        return _card(run, who), service.parsed(service.redacted_document(run, who)).document(), None
     if request.GET.get("scenario"):
         card = shown.whole_card(lookup.scenario(request.GET["scenario"], who), who)
         return card, card["document"], None
@@ -84,7 +84,7 @@ def _subject(request: HttpRequest, who) -> tuple[dict | None, dict | None, dict 
 def _card(thing: Experiment | Run, who) -> dict | None:
     """The CARD of the Scenario that `thing` was made of, with its own "document"; None where there is none that one may see."""
     card = shown.scenario_card(thing, who)
-    return card and {**card, "document": service.discreet(service.parsed(thing.scenario).document(), thing.scenario, who)}
+    return card and {**card, "document": service.redact(service.parsed(thing.scenario).document(), thing.scenario, who)}
 
 
 @page("GET")

@@ -45,7 +45,7 @@ def entries(rows: Iterable[Experiment], who) -> list[dict]:
 
 def cell(row: ExperimentCell, who) -> dict:
     """A WHOLE_CELL."""
-    return service.discreet(service.cell_json(row), row.experiment, who)
+    return service.redact(service.cell_json(row), row.experiment, who)
 
 
 def proposal(document: dict, who) -> dict:

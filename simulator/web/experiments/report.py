@@ -16,7 +16,7 @@ from simulator.web import shown
 from simulator.web.experiments.page_data import amount, shown_in, unit_of
 from simulator.web.experiments.report_plots import COLOURS, plot
 from simulator.web.experiments.report_traffic import traffic
-from simulator.web.slo_text import promise
+from simulator.web.slo_text import format_slo
 
 STYLE = """
 body{font:15px/1.45 system-ui,sans-serif;max-width:62rem;margin:2rem auto;padding:0 1rem;color:#1a1a1a;background:#fff}
@@ -66,7 +66,7 @@ def _setting(facts: dict) -> SafeString:
         (_("Replications"), f"{facts['done']:,}"), counted, (_("Seeds"), _seeds(facts)),
         (_("Duration of each replication"), f"{facts['duration_ns'] / 1e9:,g} s"),
         *((axis["title"], amount(_(", ").join(value["label"] for value in axis["values"]), unit_of(axis))) for axis in facts["axes"]),
-        *([(_("SLO"), promise(facts["sizing"] or facts["objective"]))] if facts["sizing"] or facts["objective"] else []),
+        *([(_("SLO"), format_slo(facts["sizing"] or facts["objective"]))] if facts["sizing"] or facts["objective"] else []),
     ]
     return format_html("<h2>{}</h2><table>{}</table>", _("Question"),
                        format_html_join("", '<tr><td>{}</td><td class="text">{}</td></tr>', rows))
@@ -301,6 +301,6 @@ def _list(title: str, sentences) -> SafeString:
 def _again(row: Experiment, who) -> SafeString:
     """What makes the same numbers again."""
     plan = {name: value for name, value in row.plan.items() if value is not None}
-    body = json.dumps(service.discreet({"document": row.document, **plan}, row, who), ensure_ascii=False, indent=1)
+    body = json.dumps(service.redact({"document": row.document, **plan}, row, who), ensure_ascii=False, indent=1)
     return format_html("<h2>{}</h2><details><summary>{}</summary><pre>{}</pre></details>", _("How to reproduce"),
                        _("POST this to /api/experiments/ to reproduce the results exactly."), body)

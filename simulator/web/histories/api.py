@@ -42,7 +42,7 @@ class Judge(Api):
             found = _judge_fields(checked(history_shapes.NewJudgement, request))
         else:
             wanted = checked(history_shapes.JudgedFile, request)
-            initial = (service.typed(wanted["initial"]),) if wanted.get("initial") else None
+            initial = (service.parse_value(wanted["initial"]),) if wanted.get("initial") else None
             found = service.judge_file(wanted["file"].read(), **_asked(wanted, initial))
         return Response({"histories": [told(one) for one in found]})
 
@@ -93,5 +93,5 @@ def _text(history) -> str:
 
 def _asked(wanted: dict, initial: tuple | None) -> dict:
     """What is said of a history besides its text."""
-    said = {"said": service.Said(initial, wanted.get("object"))}
+    said = {"said": service.Hints(initial, wanted.get("object"))}
     return said | ({"models": wanted["models"]} if wanted.get("models") else {})

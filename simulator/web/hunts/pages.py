@@ -26,7 +26,7 @@ from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Hunt
-from simulator.runs.gallery.search import called
+from simulator.runs.gallery.search import matching
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.hunts import presentation as hunt_presentation
@@ -45,7 +45,7 @@ def hunts(request: HttpRequest):
     """One's own hunts."""
     who = remembered(request)
     words = request.GET.get("q", "")
-    rows = called(access.mine(who, Hunt.objects.select_related("scenario").order_by("-created")), words)
+    rows = matching(access.mine(who, Hunt.objects.select_related("scenario").order_by("-created")), words)
     listed = Paginator(rows, HUNTS_A_PAGE).get_page(request.GET.get("page"))
     listed.object_list = [hunt_presentation.hunt(row, who) for row in listed.object_list]
     return render(request, "hunts.html", {"page": listed, "words": words, "page_data": data_of(request, runs=[])})
@@ -61,7 +61,7 @@ def new(request: HttpRequest):
     if row is None and before is None:
         offered = choices(who, "hunt-new", lambda system: system["properties"])
         return render(request, "hunt_new.html", {"scenario": None, "form": None, "choices": offered, "page_data": data_of(request)})
-    document = service.discreet_document(before or row, who)
+    document = service.redacted_document(before or row, who)
     system = shown.system(document["system"])
     values, refused = None, ""
     if request.method == "POST":
@@ -112,7 +112,7 @@ def run(request: HttpRequest, id):
         return redirect(f"{reverse('login')}?next={reverse('hunt', args=[id])}")
     try:
         seed, at_ns = _moment(request.POST.get("moment", ""))
-        made = service.create_run(service.discreet_document(row, who), who, seed, row.scenario)
+        made = service.create_run(service.redacted_document(row, who), who, seed, row.scenario)
     except Mistake as slip:
         messages.error(request, slip.say(_))
         return redirect("hunt", id=id)

@@ -22,7 +22,7 @@ def hunt(row: Hunt, who) -> dict:
         if facts[part] and facts[part]["actions"] is not None:
             actions = [{**action, "said": words(system, action)} for action in facts[part]["actions"]]
             facts[part] = {**facts[part], "actions": actions}
-    return service.discreet({
+    return service.redact({
         **facts, "url": reverse("hunt", args=[row.pk]), "scenario": shown.scenario_key(row, who),
         "worst_run": moment(facts["worst_run"], facts["worst"]), "run": moment(facts["run"], facts["shrunk"]),
     }, row, who)

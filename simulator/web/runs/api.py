@@ -184,7 +184,7 @@ class Summary(Api):
     @operation(N_("The run's summary; 404 until it is available."), OpenApiTypes.OBJECT)
     def get(self, request, id):
         run = lookup.run(id, self.who)
-        summary = service.discreet(service.summary(run), run, self.who)
+        summary = service.redact(service.summary(run), run, self.who)
         if summary is None:
             raise Http404("no summary yet")
         return Response(summary)

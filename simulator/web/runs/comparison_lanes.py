@@ -44,8 +44,8 @@ def trial(run: Run, system: dict, who: Who) -> dict | None:
     known = run.scenario is not None and can_see(who, run.scenario)
     unchanged = known and _but_seed(run.scenario.document) == _but_seed(document)
     suggested = service.parsed(document).lanes(language())
-    lanes = service.discreet({"lanes": suggested or _first_choice(document, system)}, run, who)
-    return {"scenario": run.scenario.key if unchanged else None, "document": service.discreet_document(run, who),
+    lanes = service.redact({"lanes": suggested or _first_choice(document, system)}, run, who)
+    return {"scenario": run.scenario.key if unchanged else None, "document": service.redacted_document(run, who),
             **lanes, "suggested": bool(suggested)}
 
 

@@ -33,7 +33,7 @@ class HTMLFile(Api):
 
     def file(self, item: Run | Comparison, address: str) -> HttpResponse:
         """The file as a download. `address` is the item's path on this server. Exporting counts as sharing, so it may need confirmation."""
-        service.needs_consent(service.of_sharing(item, str(Visibility.UNLISTED)), confirmed(self.request))
+        service.needs_consent(service.sharing_warning(item, str(Visibility.UNLISTED)), confirmed(self.request))
         reachable = item.visibility != Visibility.PRIVATE and not on_loopback(self.request)
         page = html_file.page(item, self.request.build_absolute_uri(address) if reachable else "")
         answer = HttpResponse(page, content_type=f"{HTML}; charset=utf-8")

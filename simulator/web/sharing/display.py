@@ -6,12 +6,13 @@ from typing import Any
 from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
+from simulator.runs.runs.reworded import reworded_sentences
 from simulator.web import shown
 from simulator.web.context import STRANGER
 from simulator.web.system_modules import system_module
 from simulator.web.words import in_language
 
-STRANGE = Who()
+ANONYMOUS = Who()
 """A viewer without an account, a session or the right to create objects."""
 
 UNSEEN = ("schema", "sources", "modelled", "left_out")
@@ -25,18 +26,19 @@ def lanes_of(item: Run | Comparison) -> list[Run]:
 
 def data(item: Run | Comparison, lanes: Sequence[Run]) -> dict[str, Any]:
     """`page_data` (see pages.py) of a read-only stage with `lanes` of `item`, in the active language."""
-    runs = [shown.run(lane, STRANGE) for lane in lanes]
+    runs = [shown.run(lane, ANONYMOUS) for lane in lanes]
     system = shown.system(runs[0]["system"])
-    comparison = shown.brief_comparison(item, STRANGE) if isinstance(item, Comparison) else None
+    comparison = shown.brief_comparison(item, ANONYMOUS) if isinstance(item, Comparison) else None
     return {
         "who": STRANGER, "read_only": True, "runs": runs, "comparison": comparison, "trial": None, "t_ns": None,
         "system": system and {name: value for name, value in system.items() if name not in UNSEEN},
-        "system_module": system_module(runs[0]["system"]), "scenario": shown.told_by(lanes[0], STRANGE),
-        "beats": [] if comparison or runs[0]["outdated"] else service.discreet(shown.story(lanes[0]), lanes[0], STRANGE),
+        "reworded": reworded_sentences(runs[0]["system"]),
+        "system_module": system_module(runs[0]["system"]), "scenario": shown.told_by(lanes[0], ANONYMOUS),
+        "beats": [] if comparison or runs[0]["outdated"] else service.redact(shown.story(lanes[0]), lanes[0], ANONYMOUS),
     }
 
 
 def title_of(item: Run | Comparison) -> str:
     """The stage's title in the active language."""
     whole = item.title if isinstance(item, Comparison) else item.document["title"]
-    return str(service.discreet(in_language(whole), item, STRANGE))
+    return str(service.redact(in_language(whole), item, ANONYMOUS))

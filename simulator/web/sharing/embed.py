@@ -42,13 +42,13 @@ def framed(view: Callable[..., HttpResponse]) -> Callable[..., HttpResponse]:
 @framed
 def run(request: HttpRequest, id: UUID) -> HttpResponse:
     """Embed a run."""
-    return _stage(request, lookup.run(id, display.STRANGE), reverse("run", args=[id]))
+    return _stage(request, lookup.run(id, display.ANONYMOUS), reverse("run", args=[id]))
 
 
 @framed
 def compare(request: HttpRequest, id: UUID) -> HttpResponse:
     """Embed a comparison."""
-    return _stage(request, lookup.comparison(id, display.STRANGE), reverse("compare", args=[id]))
+    return _stage(request, lookup.comparison(id, display.ANONYMOUS), reverse("compare", args=[id]))
 
 
 def _stage(request: HttpRequest, item: Run | Comparison, address: str) -> HttpResponse:

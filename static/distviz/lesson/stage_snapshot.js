@@ -1,4 +1,4 @@
-// The stage state that a teacher publishes to followers. simulator/runs/lessons/shown.py validates it.
+// The stage state that a teacher publishes to followers. simulator/runs/lessons/messages.py validates it.
 
 import { pageOf } from "../sharing/link.js";
 import { AUTO, MAX } from "../trace/clock.js";

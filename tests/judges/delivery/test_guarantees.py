@@ -5,7 +5,7 @@ import json
 import pytest
 
 from simulator.judges.consistency.reading import read
-from simulator.judges.delivery.judging import PROMISES, judge, lost
+from simulator.judges.delivery.judging import GUARANTEES, judge, lost
 from simulator.judges.telling import jepsen
 from tests.judges.delivery import logs
 from tests.proof import seeds
@@ -104,5 +104,5 @@ def test_histories_of_jepsens_workload_for_kafka_are_judged():
 
 
 def test_all_promises_are_asked_for_by_name():
-    for promise in PROMISES:
+    for promise in GUARANTEES:
         assert [verdict.model for verdict in judge(logs.Log(3).history(), [promise])] == [promise]

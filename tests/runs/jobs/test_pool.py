@@ -4,7 +4,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from simulator.runs.jobs.places import Busy, Claim, ProcessPool
+from simulator.runs.jobs.pool import Busy, Claim, ProcessPool
 
 
 class Process:

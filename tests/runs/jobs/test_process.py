@@ -137,7 +137,7 @@ def test_a_shared_result_is_computed_again_when_the_first_client_leaves(monkeypa
 
     monkeypatch.setattr(web_jobs, "call", call)
     with serving(Client("second")):
-        assert web_jobs.shared(web_jobs.Together(1), "key", int) == "result"
+        assert web_jobs.shared(web_jobs.SingleFlight(1), "key", int) == "result"
 
 
 @pytest.mark.proof

@@ -5,7 +5,7 @@ from math import isclose, sqrt
 from statistics import fmean, variance
 
 from simulator.systems.architecture.config import Config
-from tests.systems.architecture.drawings import built, go
+from tests.systems.architecture.diagrams import built, go
 from tests.systems.architecture.simpy_model import Model
 
 RUNS, SECONDS = 16, 5

@@ -1,4 +1,4 @@
-"""A reference implementation of architectures in SimPy, written from docs/architectures.md and the option descriptions.
+"""A reference implementation of architectures in SimPy, written from docs/systems/architecture.md and the option descriptions.
 
 It shares the option classes with the product, for their defaults, and nothing else. Times are whole nanoseconds. It has no faults,
 sagas, gateways, zones or threats, and its balancers use round robin.
@@ -17,7 +17,7 @@ from types import SimpleNamespace
 import numpy as np
 import simpy
 
-from simulator.systems.architecture.drawing import Ask, Link
+from simulator.systems.architecture.diagram import Ask, Link
 
 MS, S = 10**6, 10**9
 QUEUE_CORES = 4

@@ -5,7 +5,7 @@ import random
 import pytest
 
 from tests.proof import seeds
-from tests.systems.architecture.drawings import at_rate, built, clients, constant, go, link
+from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link
 
 pytestmark = pytest.mark.xdist_group("architecture")
 RATE, SECONDS = 100, 100

@@ -7,7 +7,7 @@ import pytest
 
 from simulator.engine.clock import S
 from tests.proof import seeds
-from tests.systems.architecture.drawings import ROUGH, at_rate, built, clients, constant, fortress, go, service, shop
+from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, fortress, go, service, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
 SECONDS = 10

@@ -4,7 +4,7 @@ import pytest
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.judges.statistics import mean_interval
-from tests.systems.architecture.drawings import answered, at_rate, built, chain, clients, constant, go, link, service
+from tests.systems.architecture.diagrams import answered, at_rate, built, chain, clients, constant, go, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

@@ -7,7 +7,7 @@ reserved concurrency and threats have such tests in their own files.
 import pytest
 
 from simulator.systems.architecture.presets import PRESETS
-from tests.systems.architecture.drawings import built, constant, go, link
+from tests.systems.architecture.diagrams import built, constant, go, link
 
 pytestmark = pytest.mark.xdist_group("architecture")
 HOUR_MS = 3_600_000

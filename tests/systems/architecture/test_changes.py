@@ -5,10 +5,10 @@ import pytest
 from simulator.engine.action import Action
 from simulator.engine.clock import S
 from simulator.engine.measure import compared
-from simulator.scenarios.action_effect import changed
+from simulator.scenarios.action_effect import measure_effect
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import simulate
-from tests.systems.architecture.drawings import chain, clients, constant
+from tests.systems.architecture.diagrams import chain, clients, constant
 
 pytestmark = pytest.mark.xdist_group("architecture")
 
@@ -29,7 +29,7 @@ def lookup(**more):
 
 def test_a_cache_that_dies_costs_those_who_asked_it_and_nobody_else():
     crash = Action(20 * S, "crash", "memory-0", {})
-    found = changed(lookup(), 3, [crash], {})
+    found = measure_effect(lookup(), 3, [crash], {})
     (page, order), (page_without, order_without) = found["after"]["requests"], found["before"]["requests"]
     assert (page["name"], order["name"]) == ("site.page", "site.order")
     assert page["ok"] == page_without["fail"] == 0
@@ -40,7 +40,7 @@ def test_a_cache_that_dies_costs_those_who_asked_it_and_nobody_else():
 
 
 def test_an_empty_cache_costs_time_until_it_is_full_again():
-    found = changed(lookup(), 3, [Action(20 * S, "flush", "", {})], {})
+    found = measure_effect(lookup(), 3, [Action(20 * S, "flush", "", {})], {})
     (page, _order), (page_without, _same) = found["after"]["requests"], found["before"]["requests"]
     assert page["ok"] == page_without["ok"]
     assert page["latency_ms"]["mean"] > 1.5 * page_without["latency_ms"]["mean"]
@@ -53,6 +53,6 @@ def test_an_empty_cache_costs_time_until_it_is_full_again():
 def test_what_failed_more_is_what_the_whole_runs_differ_by():
     crash = Action(20 * S, "crash", "orders-0", {})
     parent, branch = simulate(lookup()), simulate(lookup(), journal=[crash])
-    found = changed(lookup(), 3, [crash], {})
+    found = measure_effect(lookup(), 3, [crash], {})
     costs = [side["operations"]["fail"] for side in (found["before"], found["after"])]
     assert costs == [0, branch["operations"]["fail"] - parent["operations"]["fail"]]

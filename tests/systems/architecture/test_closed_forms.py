@@ -9,8 +9,8 @@ from statistics import fmean, stdev
 
 import pytest
 
+from tests.systems.architecture.diagrams import at_rate, chain, clients, constant, link, service
 from tests.systems.architecture.differential import figures
-from tests.systems.architecture.drawings import at_rate, chain, clients, constant, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 RATE, RUNS, SECONDS = 100, 12, 100

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.systems.architecture.drawings import built, chain, constant, go, service
+from tests.systems.architecture.diagrams import built, chain, constant, go, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 LONG = constant(500)

@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 
 from simulator.systems.architecture.kernel.enums import Outcome
-from tests.systems.architecture.drawings import at_rate, built, chain, clients, constant, go, link, service
+from tests.systems.architecture.diagrams import at_rate, built, chain, clients, constant, go, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

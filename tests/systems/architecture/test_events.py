@@ -4,7 +4,7 @@ from itertools import pairwise
 
 import pytest
 
-from tests.systems.architecture.drawings import answered, built, clients, constant, go, link, service
+from tests.systems.architecture.diagrams import answered, built, clients, constant, go, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

@@ -11,7 +11,7 @@ from simulator.scenarios.experiments.axes import options
 from simulator.scenarios.experiments.replication import record
 from tests.builtin import builtin
 from tests.scenarios.experiments import grid, sized
-from tests.systems.architecture.drawings import at_rate, chain, clients, constant, link, service
+from tests.systems.architecture.diagrams import at_rate, chain, clients, constant, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 LOAD, TILLS = "parts.0.arrivals.rate_per_s", "parts.1.instances"

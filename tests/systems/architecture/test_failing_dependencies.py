@@ -7,7 +7,7 @@ import pytest
 
 from simulator.systems.architecture.bottleneck import RESOURCES
 from tests.proof import seeds
-from tests.systems.architecture.drawings import ROUGH, at_rate, built, clients, constant, go, link, service, shop
+from tests.systems.architecture.diagrams import ROUGH, at_rate, built, clients, constant, go, link, service, shop
 from tests.systems.architecture.test_advice import diagram
 from tests.systems.architecture.test_verdicts import function, queue, summary, waits
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.systems.architecture.drawings import built, chain, clients, constant, go
+from tests.systems.architecture.diagrams import built, chain, clients, constant, go
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.systems.architecture.drawings import answered, at_rate, built, chain, clients, constant, go, link, service
+from tests.systems.architecture.diagrams import answered, at_rate, built, chain, clients, constant, go, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

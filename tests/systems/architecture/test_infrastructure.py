@@ -4,7 +4,7 @@ import pytest
 
 from simulator.engine.action import ActionRefused
 from tests.proof import seeds
-from tests.systems.architecture.drawings import ROUGH, built, chain, clients, constant, fortress, go, service
+from tests.systems.architecture.diagrams import ROUGH, built, chain, clients, constant, fortress, go, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.systems.architecture.drawings import built, clients, go, service
+from tests.systems.architecture.diagrams import built, clients, go, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

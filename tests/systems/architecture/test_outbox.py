@@ -3,7 +3,7 @@
 import pytest
 
 from tests.proof import seeds
-from tests.systems.architecture.drawings import ROUGH, answered, built, clients, constant, go, link
+from tests.systems.architecture.diagrams import ROUGH, answered, built, clients, constant, go, link
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

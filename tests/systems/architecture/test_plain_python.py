@@ -8,7 +8,7 @@ from simulator.scenarios.experiments.replication import record
 from simulator.systems.architecture.kernel import compilation
 from tests.builtin import builtin
 from tests.scenarios import digests
-from tests.systems.architecture.drawings import ROUGH, at_rate, built, chain, clients, fortress, go, service, shop
+from tests.systems.architecture.diagrams import ROUGH, at_rate, built, chain, clients, fortress, go, service, shop
 from tests.systems.load_balancer.twins import STRATEGIES
 
 pytestmark = pytest.mark.xdist_group("architecture")
@@ -19,7 +19,7 @@ DRAWINGS = [key for key, document in builtin().items() if document.system == "ar
 def machine_code(monkeypatch):
     """Pretend that another process is compiling. The single element says whether the compiled kernel is available."""
     there = [False]
-    monkeypatch.setattr(compilation, "can_be_had", lambda _units: there[0])
+    monkeypatch.setattr(compilation, "are_available", lambda _units: there[0])
     return there
 
 

@@ -3,9 +3,9 @@
 import pytest
 
 from simulator.runs.systems import systems
-from simulator.systems.architecture.drawing import FunctionPart
+from simulator.systems.architecture.diagram import FunctionPart
 from simulator.systems.architecture.presets import PRESETS
-from tests.systems.architecture.drawings import built, clients, constant, go, link
+from tests.systems.architecture.diagrams import built, clients, constant, go, link
 
 pytestmark = pytest.mark.xdist_group("architecture")
 COVERED = {"concurrency", "keep_alive_s", "limit", "burst", "growth_per_s", "wait_s", "rate_per_s", "timeout_s", "start_timeout_s",

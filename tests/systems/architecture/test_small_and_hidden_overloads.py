@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.systems.architecture.drawings import at_rate, built, clients, constant, go, link, service
+from tests.systems.architecture.diagrams import at_rate, built, clients, constant, go, link, service
 from tests.systems.architecture.test_verdicts import CALL_DB, in_a_row, store, summary
 
 pytestmark = pytest.mark.xdist_group("architecture")

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.proof import seeds
-from tests.systems.architecture.drawings import ROUGH, answered, built, chain, clients, constant, go, link, service, shop
+from tests.systems.architecture.diagrams import ROUGH, answered, built, chain, clients, constant, go, link, service, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

@@ -7,7 +7,7 @@ from simulator.scenarios.document import parse
 from simulator.scenarios.experiments import cell, verdicts
 from simulator.scenarios.experiments.replication import record
 from simulator.systems.architecture.measures import queued_requests
-from tests.systems.architecture.drawings import at_rate, built, chain, clients, constant, go, link, service
+from tests.systems.architecture.diagrams import at_rate, built, chain, clients, constant, go, link, service
 
 pytestmark = pytest.mark.xdist_group("architecture")
 

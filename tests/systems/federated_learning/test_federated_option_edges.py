@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from simulator.scenarios.challenges.goal_judges import _gauge_found
+from simulator.scenarios.challenges.goal_checks import _check_gauge
 from simulator.scenarios.challenges.goals import GaugeGoal
 from simulator.systems.federated_learning import privacy
 from tests.systems.federated_learning.learning import SMALL, document, server, summary
@@ -60,4 +60,4 @@ def test_without_noise_no_epsilon_is_reported(config):
 @pytest.mark.parametrize(("values", "met"), [([nan, nan], False), ([nan, 3.0], True), ([nan, 9.0, 3.0], False)])
 def test_a_challenge_ignores_unknown_samples_and_is_not_won_without_an_epsilon(values, met):
     evidence = SimpleNamespace(document=document({}), samples=lambda gauge: list(enumerate(values)))
-    assert _gauge_found(GaugeGoal(kind="gauge", gauge="epsilon", at_most=8), evidence)[0] == met
+    assert _check_gauge(GaugeGoal(kind="gauge", gauge="epsilon", at_most=8), evidence)[0] == met

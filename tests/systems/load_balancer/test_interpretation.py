@@ -100,7 +100,7 @@ def test_machine_code_is_found_where_it_was_kept(tmp_path, monkeypatch):
     monkeypatch.undo()
     run = balancer({})  # compiles, unless somebody has
     assert compilation.is_there(run.strategy, run.state)
-    monkeypatch.setattr("simulator.parts.machine_code.compilation._seen", set())
+    monkeypatch.setattr("simulator.parts.jit.compilation._seen", set())
     monkeypatch.setattr(config, "CACHE_DIR", str(tmp_path))
     assert not compilation.is_there(run.strategy, run.state)
 

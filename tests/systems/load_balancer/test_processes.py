@@ -18,7 +18,7 @@ CODE = '''
 import json, sys
 from simulator.engine.clock import S
 from tests.systems.load_balancer.test_processes import story
-from simulator.parts.machine_code import compilation
+from simulator.parts.jit import compilation
 hits = []
 load = compilation._Cache._load_overload
 compilation._Cache._load_overload = lambda *args: hits.append(load(*args)) or hits[-1]

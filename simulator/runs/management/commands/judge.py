@@ -9,11 +9,11 @@ from django.core.management.base import BaseCommand, CommandError
 from simulator.judges.consistency.objects.kind import KINDS
 from simulator.judges.consistency.verdict import MODELS
 from simulator.judges.consistency.vocabulary import ANSWERED
-from simulator.judges.delivery.judging import PROMISES
+from simulator.judges.delivery.judging import GUARANTEES
 from simulator.runs import Mistake
 from simulator.runs.histories import verdicts
 from simulator.runs.histories.isolation import LEVELS
-from simulator.runs.histories.uploads import Said, histories, typed
+from simulator.runs.histories.uploads import Hints, histories, parse_value
 from simulator.runs.histories.files import of_folder, texts
 
 TEXT_BYTES = 1024 * 1024 * 1024
@@ -34,14 +34,14 @@ class Command(BaseCommand):
     def add_arguments(self, parser):
         """See --help."""
         parser.add_argument("file", metavar="FILE", help="a history file or a folder of histories; - for standard input")
-        parser.add_argument("--model", action="append", choices=(*MODELS, *LEVELS, *PROMISES), dest="models", help="check only this model; may be repeated")
+        parser.add_argument("--model", action="append", choices=(*MODELS, *LEVELS, *GUARANTEES), dest="models", help="check only this model; may be repeated")
         parser.add_argument("--initial", metavar="VALUE", help="the initial value, as JSON or text (default: null, unless only one other value is consistent with the history)")
         parser.add_argument("--object", choices=KINDS, help="the data type that the operations act on (default: inferred from their names)")
         parser.add_argument("--json", action="store_true", help="print the full result as JSON, including witness orders")
 
     def handle(self, *args, file, models=None, initial=None, json=False, **options):
         """Print the verdicts and leave with their code; CommandError with one sentence where the file is none."""
-        said = Said(None if initial is None else (typed(initial),), options.get("object"))
+        said = Hints(None if initial is None else (parse_value(initial),), options.get("object"))
         try:
             found = histories(_texts(file), said)
         except Mistake as mistake:

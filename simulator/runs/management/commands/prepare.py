@@ -17,7 +17,7 @@ class Command(BaseCommand):
 
     def handle(self, *args, **options):
         """Print, once, how the new administrator signs in."""
-        from simulator.runs.challenges.shelf import load_builtin as load_challenges  # not for --help: these load every system
+        from simulator.runs.challenges.repository import load_builtin as load_challenges  # not for --help: these load every system
         from simulator.runs.shelf import load_builtin
 
         call_command("migrate", interactive=False, verbosity=0)

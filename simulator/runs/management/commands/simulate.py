@@ -11,7 +11,7 @@ from django.core.management.base import BaseCommand, CommandError
 from simulator.runs import Mistake
 from simulator.runs.management.options import add_systems, use_systems
 from simulator.runs.management.scenario_files import builtin_files, check_name
-from simulator.scenarios.slo_text import EXAMPLE, promised
+from simulator.scenarios.slo_text import EXAMPLE, parse_slo
 
 if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
     from simulator.scenarios.document import ScenarioDocument
@@ -95,7 +95,7 @@ class Command(BaseCommand):
         inputs |= recordings_in(whole)
         document = overridden(parse(whole["scenario"]), pairs)
         if objective is not None:
-            document = parse(document.document() | {"objective": promised(objective, "--objective")})
+            document = parse(document.document() | {"objective": parse_slo(objective, "--objective")})
         journal = checked_journal(document, whole.get("journal", ()))
         summary = play.simulate(document, whole.get("seed") if seed is None else seed, journal, inputs)
         return summary | ({"recording": read_as(read, document)} if read else {})

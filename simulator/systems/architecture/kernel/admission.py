@@ -1,8 +1,8 @@
 """Admission control of a function: a call gets an environment at once, is queued for one, or is throttled."""
 
 from simulator.engine.clock import S
+from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.autoscaler import schedule_autoscaler_tick
 from simulator.systems.architecture.kernel.enums import EventKind, Stage
 from simulator.systems.architecture.kernel.environments import acquire_environment, release_environment

@@ -4,7 +4,7 @@ Every five seconds it computes the mean number of concurrent calls over the last
 these calls would fill to `target_utilisation`. It starts the missing ones, and lets none expire below that number.
 """
 
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.enums import EventKind
 from simulator.systems.architecture.kernel.environments import prewarm
 from simulator.systems.architecture.kernel.events import schedule

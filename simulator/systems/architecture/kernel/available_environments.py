@@ -5,8 +5,8 @@ removed lazily: one is valid while its sequence number equals the environment's 
 for each function instead, with the most recently used environment first.
 """
 
-from simulator.parts.machine_code.inner import inline, plain
-from simulator.parts.machine_code.priority_queues import heap_drop, heap_push
+from simulator.parts.jit.inner import inline, plain
+from simulator.parts.jit.priority_queues import heap_drop, heap_push
 from simulator.systems.architecture.kernel.enums import ReuseOrder
 from simulator.systems.architecture.kernel.events import next_sequence
 from simulator.systems.architecture.kernel.layout import View

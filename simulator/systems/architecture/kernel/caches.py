@@ -6,7 +6,7 @@ order. An expired entry takes up capacity until it is fetched again or evicted.
 
 from simulator.engine.chance import uniform
 from simulator.engine.clock import NEVER
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.enums import NodeState, Stage, TimeUse
 from simulator.systems.architecture.kernel.events import add_time, make_ready
 from simulator.systems.architecture.kernel.layout import View

@@ -9,8 +9,8 @@ In this module `row` is the calling task and `attempt_row` the task that it star
 
 from simulator.engine.chance import uniform
 from simulator.engine.clock import NEVER
+from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import inline, plain
 from simulator.systems.architecture.kernel.connections import pick_node, pinned_node
 from simulator.systems.architecture.kernel.counters import count_backoff, count_response, count_timeout
 from simulator.systems.architecture.kernel.draws import call_draw

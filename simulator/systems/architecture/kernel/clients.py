@@ -4,11 +4,11 @@ import numpy as np
 
 from simulator.engine.chance import below, uniform
 from simulator.engine.clock import NEVER
+from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
 from simulator.parts.load.buckets import bucket_of
 from simulator.parts.load.rate_curve import expected_until, reached_at
 from simulator.parts.load.workload import FIRST_THOUGHTS, think_time, zipf
-from simulator.parts.machine_code.inner import inline, plain
 from simulator.systems.architecture.kernel.connections import address_of
 from simulator.systems.architecture.kernel.draws import derive_draw
 from simulator.systems.architecture.kernel.enums import EventKind, Invariant, Outcome, Stage

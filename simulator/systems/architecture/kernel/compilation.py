@@ -3,12 +3,12 @@
 from numba import types
 
 from simulator.parts.balancing import slots
-from simulator.parts.balancing.machine_code import USED, Calls, places, units
+from simulator.parts.balancing.compiled_strategies import USED, Calls, places, units
 from simulator.parts.balancing.strategies import Strategy
+from simulator.parts.jit import inner, priority_queues
+from simulator.parts.jit.compilation import Unit, are_available, entry_point
+from simulator.parts.jit.state_view import Called, StateView, addresses
 from simulator.parts.load import buckets, compilable, laws, rate_curve, workload
-from simulator.parts.machine_code import inner, priority_queues
-from simulator.parts.machine_code.compilation import Unit, can_be_had, entry_point
-from simulator.parts.machine_code.state_view import Called, StateView, addresses
 from simulator.systems.architecture.kernel import (
     admission,
     autoscaler,
@@ -59,7 +59,7 @@ def compiled_run(state: State, strategies: list[Strategy]) -> RunKernel | None:
     """The compiled `loop.run` for links with these strategies, or None while another process is still compiling it."""
     view = _view(state)
     kernel = Unit(loop.run, types.int64(view, types.int64, types.int64, types.int64, types.float64), KERNEL)
-    if not can_be_had([kernel, *[unit for strategy in strategies for unit in units(strategy, view, STRATEGY_CALLS)]]):
+    if not are_available([kernel, *[unit for strategy in strategies for unit in units(strategy, view, STRATEGY_CALLS)]]):
         return None
     entry, functions = entry_point(kernel), sum((places(strategy, view, STRATEGY_CALLS) for strategy in strategies), ())
     last_state, table = state, addresses(state, functions)

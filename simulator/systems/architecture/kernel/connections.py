@@ -1,6 +1,6 @@
 """Users' addresses and connections, and the choice of an instance by a link's strategy."""
 
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.enums import NodeState
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
 from simulator.systems.architecture.kernel.records import Cells, Client

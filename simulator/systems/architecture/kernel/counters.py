@@ -1,7 +1,7 @@
 """Counters for the verdicts: refusals and failures by cause, and the outcomes of a queue's messages."""
 
 from simulator.engine.clock import S
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.connections import client_of
 from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, NodeState, Opcode, Outcome, Recovery, Stage
 from simulator.systems.architecture.kernel.layout import View

@@ -1,7 +1,7 @@
 """Database writes: group commit, and asynchronous replication. A replica stores only the version of each key."""
 
+from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.enums import EventKind, NodeState, Outcome, Stage
 from simulator.systems.architecture.kernel.events import allocate_task, free_task, schedule, set_timer
 from simulator.systems.architecture.kernel.layout import View

@@ -7,7 +7,7 @@ the same work and the same errors (common random numbers). No two paths share an
 import numpy as np
 
 from simulator.engine.chance import bits
-from simulator.parts.machine_code.inner import inline
+from simulator.parts.jit.inner import inline
 
 DRAW_SHIFT = np.uint64(21)
 """An index has 43 bits, which leaves room for the 64 numbers that a distribution may draw for it."""

@@ -3,7 +3,7 @@
 Outside the kernel, compare an array with `member.value`: NumPy is several times slower with the member itself.
 """
 
-from simulator.parts.machine_code.tables import KernelEnum
+from simulator.parts.jit.tables import KernelEnum
 
 
 class Opcode(KernelEnum):

@@ -5,8 +5,8 @@ expires. Starts are limited by a token bucket that holds `burst` tokens and gain
 """
 
 from simulator.engine.clock import NEVER
+from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import inline, plain
 from simulator.systems.architecture.kernel.available_environments import drop_top_entry, first_available, make_available, make_unavailable
 from simulator.systems.architecture.kernel.enums import EventKind, Invariant, Stage
 from simulator.systems.architecture.kernel.events import make_ready, report_violation, schedule, set_timer

@@ -1,7 +1,7 @@
 """Primitives that all kernel modules use: scheduling events, the ready list, task rows, critical paths and logs."""
 
-from simulator.parts.machine_code.inner import inline, plain
-from simulator.parts.machine_code.priority_queues import heap_push
+from simulator.parts.jit.inner import inline, plain
+from simulator.parts.jit.priority_queues import heap_push
 from simulator.systems.architecture.kernel.enums import TIME_USES, EventKind, Invariant, Outcome, Stage, TimeUse
 from simulator.systems.architecture.kernel.layout import LogColumn, View
 from simulator.systems.architecture.kernel.records import Cells, Task

@@ -1,7 +1,7 @@
 """Faults of an instance: crash, pause, recovery from either, and slowdown."""
 
+from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.admission import clear_call_queue
 from simulator.systems.architecture.kernel.draws import derive_draw
 from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outcome, Recovery, RetryMode, Stage, ThreadUse

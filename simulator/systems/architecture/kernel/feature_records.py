@@ -1,6 +1,6 @@
 """The records of optional features: caches, side effects, gateways, queues, threats and functions. Conventions are as in records.py."""
 
-from simulator.parts.machine_code.tables import Record, StreamKey
+from simulator.parts.jit.tables import Record, StreamKey
 from simulator.systems.architecture.kernel.enums import ReuseOrder
 
 

@@ -1,6 +1,6 @@
 """A function's timeout, which ends a call in the middle of any operation."""
 
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.calls import stop_waiting
 from simulator.systems.architecture.kernel.connections import client_of
 from simulator.systems.architecture.kernel.enums import NodeState, Outcome, Stage

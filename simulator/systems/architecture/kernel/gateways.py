@@ -1,7 +1,7 @@
 """A gateway's checks other than rate limits: TLS handshake, load shedding, stream limit and authentication."""
 
 from simulator.engine.chance import uniform
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.connections import address_of, client_of
 from simulator.systems.architecture.kernel.enums import Opcode, Outcome, Stage
 from simulator.systems.architecture.kernel.events import make_ready, set_timer

@@ -6,10 +6,10 @@ work, because the later work is not known yet.
 """
 
 from simulator.engine.clock import NEVER
-from simulator.parts.balancing.slots import give, take_back
+from simulator.parts.balancing.slots import add_work, remove_work
 from simulator.parts.balancing.strategies import BUSY_UNTIL, LOAD, NOTES, WORKED
+from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.enums import NodeState
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.records import Cells
@@ -48,9 +48,9 @@ def track_work(s: View, c: Cells, row: int) -> None:
     node = s.nodes[task.node]
     work = laws.whole(task.demand * node.slowdown)
     if node.state == NodeState.PAUSED:
-        give(s.slots, node, 0, work)
+        add_work(s.slots, node, 0, work)
     else:
-        set_busy_until(s, task.node, give(s.slots, node, c.now, work))
+        set_busy_until(s, task.node, add_work(s.slots, node, c.now, work))
 
 
 @plain
@@ -58,14 +58,14 @@ def track_dropped_work(s: View, c: Cells, row: int) -> None:
     """Remove work that was queued and will not start."""
     task = s.tasks[row]
     node = s.nodes[task.node]
-    set_busy_until(s, task.node, take_back(s.slots, node, c.now, laws.whole(task.demand * node.slowdown)))
+    set_busy_until(s, task.node, remove_work(s.slots, node, c.now, laws.whole(task.demand * node.slowdown)))
 
 
 @plain
 def track_cancelled_work(s: View, c: Cells, row: int) -> None:
     """Remove the remainder of work that was cancelled while running."""
     task = s.tasks[row]
-    set_busy_until(s, task.node, take_back(s.slots, s.nodes[task.node], c.now, task.due - c.now))
+    set_busy_until(s, task.node, remove_work(s.slots, s.nodes[task.node], c.now, task.due - c.now))
 
 
 @plain

@@ -4,8 +4,8 @@ A task holds a core only while it works, not while it waits for a response. If t
 its response. No work starts after its deadline, and running work is cancelled at the deadline if `cancels_late_work` is set.
 """
 
+from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import inline, plain
 from simulator.systems.architecture.kernel.admission import admit_function_call, finish_function_call
 from simulator.systems.architecture.kernel.caches import end_single_flight
 from simulator.systems.architecture.kernel.connections import close_stream

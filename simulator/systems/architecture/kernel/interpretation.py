@@ -1,4 +1,4 @@
-"""Runs the kernel in plain Python until the compiled one is available. parts/machine_code/interpretation.py translates its functions."""
+"""Runs the kernel in plain Python until the compiled one is available. parts/jit/interpretation.py translates its functions."""
 
 from collections.abc import Sequence
 from functools import cache
@@ -8,10 +8,10 @@ from typing import Protocol, cast
 import numpy as np
 
 from simulator.parts.balancing.strategies import Strategy
+from simulator.parts.jit import object_view
+from simulator.parts.jit.interpretation import Function, Program
+from simulator.parts.jit.tables import Ints
 from simulator.parts.load import buckets, histogram
-from simulator.parts.machine_code import object_view
-from simulator.parts.machine_code.interpretation import Function, Program
-from simulator.parts.machine_code.tables import Ints
 from simulator.systems.architecture.kernel import events, loop
 from simulator.systems.architecture.kernel.layout import RunKernel, State
 from simulator.systems.architecture.kernel.records import Task
@@ -35,14 +35,14 @@ def interpreted(state: State, strategies: list[Strategy]) -> tuple[State, RunKer
 
     def run(state: State, until_ns: int, command: int, target: int, factor: float) -> int:
         assert isinstance(state, object_view.Mirrored)
-        s = state.mirror.look(state)
+        s = state.mirror.before_call(state)
         vars(adapter_state).update({name: getattr(s, name) for name in ADAPTER_RECORDS})
         vars(adapter_state).update({name: getattr(state, name) for name in ADAPTER_ARRAYS})
         for pool_id in range(len(s.pools)):
             if not s.available[pool_id].loaded:
                 s.available[pool_id].load(s.pools[pool_id].heap_size)
         status = _translated_loop()(s, until_ns, command, target, factor)
-        state.mirror.rest()
+        state.mirror.after_call()
         return status
 
     return cast(State, mirrored), run
@@ -67,7 +67,7 @@ def _translated_loop() -> RunKernel:
         events.clear_path.py_func: _clear_path,
         events.add_path.py_func: _add_path,
     }
-    return Program({}, replaced).twin(loop.run)
+    return Program({}, replaced).translated(loop.run)
 
 
 # Faster equivalents of functions in events.py

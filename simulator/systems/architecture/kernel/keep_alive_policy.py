@@ -4,7 +4,7 @@ Each function has a histogram of its idle times, by the minute and up to four ho
 before the next call is likely, and kept until a call is no longer likely. Without a clear pattern, it is kept for four hours.
 """
 
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.layout import HISTOGRAM_MINUTES, View
 
 MINUTE = 60_000_000_000

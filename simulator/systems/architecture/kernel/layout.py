@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import NamedTuple
 
-from simulator.parts.machine_code.tables import Floats, Grid, Ints, KernelEnum, Table
+from simulator.parts.jit.tables import Floats, Grid, Ints, KernelEnum, Table
 from simulator.systems.architecture.kernel.feature_records import (
     Bucket,
     Cache,

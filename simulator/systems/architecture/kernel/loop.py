@@ -3,8 +3,8 @@
 Events of equal time are processed in the order in which they were scheduled. Ready tasks run before the next event.
 """
 
-from simulator.parts.machine_code.inner import inline, plain
-from simulator.parts.machine_code.priority_queues import heap_drop
+from simulator.parts.jit.inner import inline, plain
+from simulator.parts.jit.priority_queues import heap_drop
 from simulator.systems.architecture.kernel.admission import drop_first_queued_call, handle_admit_timer
 from simulator.systems.architecture.kernel.autoscaler import handle_autoscaler_tick, scale_up
 from simulator.systems.architecture.kernel.calls import finish_backoff, receive_response, suspend, time_out_attempt

@@ -1,8 +1,8 @@
 """Network delay and message loss."""
 
 from simulator.engine.chance import uniform
+from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.enums import Undelivered
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.records import Cells

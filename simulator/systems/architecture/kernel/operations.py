@@ -2,8 +2,8 @@
 
 from simulator.engine.chance import uniform
 from simulator.engine.clock import NEVER
+from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.caches import cache_get, cache_invalidate, cache_put
 from simulator.systems.architecture.kernel.calls import start_call
 from simulator.systems.architecture.kernel.counters import count_error

@@ -5,7 +5,7 @@ not counted. Above `delay_above`, a call is delayed until the excess has drained
 """
 
 from simulator.engine.clock import MS, S
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.connections import address_of
 from simulator.systems.architecture.kernel.enums import TIME_USES, Invariant, Outcome, Stage, TimeUse
 from simulator.systems.architecture.kernel.events import make_ready, report_violation, set_timer

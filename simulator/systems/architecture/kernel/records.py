@@ -1,7 +1,7 @@
 """The records that every diagram uses. Times are in nanoseconds, and -1 means "none" or "not yet". The package explains `*_area`."""
 
 from simulator.engine.clock import NEVER
-from simulator.parts.machine_code.tables import Record, StreamKey
+from simulator.parts.jit.tables import Record, StreamKey
 from simulator.systems.architecture.kernel.enums import (
     EventKind,
     Invariant,
@@ -321,7 +321,7 @@ class RequestType(Record):
 
 
 class Event(Record):
-    """A node of a heap. The fields are named by parts/machine_code/priority_queues.py."""
+    """A node of a heap. The fields are named by parts/jit/priority_queues.py."""
 
     time: int = 0
     sequence: int = 0  # orders events of equal time

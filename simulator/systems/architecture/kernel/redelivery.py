@@ -4,7 +4,7 @@ After an error the event is retried a limited number of times, with a growing ba
 backoff starts at a second and doubles, until the event is too old. An event that is no longer retried becomes a dead letter.
 """
 
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.enums import Outcome, Stage
 from simulator.systems.architecture.kernel.events import make_ready, set_timer
 from simulator.systems.architecture.kernel.layout import View

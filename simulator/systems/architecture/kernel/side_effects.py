@@ -1,6 +1,6 @@
 """Side effects that must happen at most once for a request, such as a payment: idempotency, compensation, sagas and their audit."""
 
-from simulator.parts.machine_code.inner import plain
+from simulator.parts.jit.inner import plain
 from simulator.systems.architecture.kernel.enums import Invariant, Outcome, Stage
 from simulator.systems.architecture.kernel.events import make_ready, report_violation, set_timer
 from simulator.systems.architecture.kernel.feature_records import SideEffect

@@ -8,8 +8,8 @@ from collections.abc import Callable
 from types import FunctionType
 
 from simulator.parts.balancing import outcomes
-from simulator.parts.machine_code.inner import make_known, python_function
-from simulator.parts.machine_code.tables import Floats, Ints
+from simulator.parts.jit.inner import make_jitable, python_function
+from simulator.parts.jit.tables import Floats, Ints
 from simulator.systems.architecture.kernel.enums import Outcome
 from simulator.systems.architecture.kernel.layout import State
 
@@ -25,7 +25,7 @@ def strategy_outcome(outcome: int) -> int:
     return outcomes.CRASHED if outcome == Outcome.CRASHED else outcomes.REFUSED
 
 
-make_known(strategy_outcome, forceinline=True)
+make_jitable(strategy_outcome, forceinline=True)
 
 
 def adapt_pick(pick: Pick) -> Callable[[State, int, int, int, int], int]:

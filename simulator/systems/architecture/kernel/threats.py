@@ -1,8 +1,8 @@
 """The operations of attacks and defences: random attacks on a link, quorum reads against Byzantine replicas, and stolen tokens."""
 
 from simulator.engine.chance import uniform
+from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
-from simulator.parts.machine_code.inner import plain
 from simulator.systems.architecture.kernel.connections import address_of
 from simulator.systems.architecture.kernel.draws import call_draw
 from simulator.systems.architecture.kernel.enums import Invariant, Opcode, Outcome, Stage, ThreatKind

@@ -16,7 +16,7 @@ from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import NOTES
 from simulator.parts.load import laws
 from simulator.parts.load.rate_curve import expected_until, reached_at
-from simulator.parts.machine_code.records import rebuild
+from simulator.parts.jit.records import rebuild
 from simulator.systems.load_balancer.actions import BY_KIND, CLOSED_RATE, DOWN, DRAINING, PAUSED, REMOVED, STARTING, STATES, UP
 from simulator.systems.load_balancer.actions.autoscaler import Seen
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST, SLOTS_AT_MOST

@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import field_validator
 
 from simulator.engine.words import N_
-from simulator.parts.balancing.choice import Balancing, chooses
+from simulator.parts.balancing.choice import Balancing, has_strategy
 from simulator.parts.load.options import Arrivals, Attack, Delay, Exponential, NoDelay, Poisson, Service, Sources
 from simulator.parts.options import CHOSEN, Option, quantity
 from simulator.systems.load_balancer.config.autoscaler import Scaling
@@ -97,7 +97,7 @@ class Hedging(Option, title=N_("Hedging")):
     hedges: int = quantity(1, N_("Hedges"), ge=1, le=10, about=N_("Maximum number of additional attempts."))
 
 
-@chooses
+@has_strategy
 class Config(Option, title=N_("Load balancer")):
     __doc__ = N_("A load balancer and its servers.")
 

@@ -1,4 +1,4 @@
-"""The kernel and the strategies as machine code, which parts/machine_code/compilation.py compiles and keeps.
+"""The kernel and the strategies as machine code, which parts/jit/compilation.py compiles and keeps.
 
 The kernel calls a strategy's functions by their address, so it is compiled once for all of them.
 """
@@ -10,11 +10,11 @@ from numba import types
 
 from simulator.engine import compiled
 from simulator.parts.balancing import slots
-from simulator.parts.balancing import machine_code as strategy_code
+from simulator.parts.balancing import compiled_strategies as strategy_code
 from simulator.parts.load import ahead, buckets, laws, rate_curve, workload
-from simulator.parts.machine_code import inner, lean as leaner, priority_queues, state_view
-from simulator.parts.machine_code.compilation import Unit, are_there, can_be_had, entry_point
-from simulator.parts.machine_code.state_view import Called, StateView
+from simulator.parts.jit import inner, lean as leaner, priority_queues, state_view
+from simulator.parts.jit.compilation import Unit, are_cached, are_available, entry_point
+from simulator.parts.jit.state_view import Called, StateView
 from simulator.systems.load_balancer import actions, layout, measurement
 from simulator.systems.load_balancer.kernel import (
     admission, arrivals, attempts, balancers, completion, connections, counters, discovery, event_loop, health_checks, lean, response_cache,
@@ -50,7 +50,7 @@ def _run(view: StateView, rules: leaner.Rules):
 
 
 def _kernel(view: StateView, rules: leaner.Rules) -> Unit:
-    return Unit(event_loop.run, WHOLE(view, I1, I2, I1, WHOLE), KERNEL, leaner.twin if rules else None, rules, slow=not rules)
+    return Unit(event_loop.run, WHOLE(view, I1, I2, I1, WHOLE), KERNEL, leaner.specialize if rules else None, rules, slow=not rules)
 
 
 def compiled_note_condition(state: layout.State):
@@ -65,7 +65,7 @@ def _note(view: StateView) -> Unit:
 def compiled_measure(state: layout.State) -> Callable:
     """measurement.measure, which gets the address of a State like this one. NotCompiled where another process is still compiling it."""
     unit = Unit(measurement.measure, types.void(_view(state), WHOLE, WHOLE, types.float64[::1], I2, I1), KERNEL)
-    if not can_be_had([unit]):
+    if not are_available([unit]):
         raise compiled.NotCompiled
     return entry_point(unit)
 
@@ -86,7 +86,7 @@ def is_there(strategy, state: layout.State) -> bool:
     """Whether all that a Run with this State and Strategy needs has been compiled, by whomever."""
     view = _view(state)
     wanted = [_kernel(view, lean.settled(state)), *strategy_code.units(strategy, view, CALLS)]
-    return are_there([*wanted, _note(view)] if strategy.truthful else wanted)
+    return are_cached([*wanted, _note(view)] if strategy.truthful else wanted)
 
 
 _known: list[StateView] = []

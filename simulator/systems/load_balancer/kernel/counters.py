@@ -3,7 +3,7 @@
 import numpy as np
 
 from simulator.parts.load.buckets import bucket_of
-from simulator.parts.machine_code.inner import inline, plain
+from simulator.parts.jit.inner import inline, plain
 from simulator.systems.load_balancer.layout import COUNTED, OK, TOTAL
 
 # The area under a curve that goes up and down by one is the sum of the times at which it went down, less those at which it went up,

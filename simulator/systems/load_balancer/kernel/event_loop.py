@@ -10,7 +10,7 @@ early when an array is full; Python makes room (simulation.py) and calls it agai
 """
 
 import numpy as np
-from simulator.parts.machine_code.priority_queues import before, heap_drop
+from simulator.parts.jit.priority_queues import before, heap_drop
 from simulator.systems.load_balancer.actions import DOWN, PAUSED, REMOVED
 from simulator.systems.load_balancer.kernel.admission import admit
 from simulator.systems.load_balancer.kernel.arrivals import begin, one_more_part, send

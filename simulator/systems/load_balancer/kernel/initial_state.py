@@ -11,7 +11,7 @@ from simulator.parts.load import laws
 from simulator.parts.load.histogram import BUCKETS
 from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING
-from simulator.parts.machine_code.records import MESSAGE, empty_tree, rebuild
+from simulator.parts.jit.records import MESSAGE, empty_tree, rebuild
 from simulator.systems.load_balancer.actions import UP
 from simulator.systems.load_balancer.config.workload import by_zone, drawn, names, own_groups, routes
 from simulator.systems.load_balancer.kernel.balancer_arrays import is_fronted, new_fronts

@@ -1,4 +1,4 @@
-"""Runs the kernel in plain Python until the compiled kernel is ready, using parts/machine_code/interpretation.py."""
+"""Runs the kernel in plain Python until the compiled kernel is ready, using parts/jit/interpretation.py."""
 
 from collections.abc import Callable
 from functools import lru_cache
@@ -8,10 +8,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from simulator.parts.balancing.strategies import Strategy
+from simulator.parts.jit.interpretation import Program
+from simulator.parts.jit.object_view import Mirrored, buffer, only_indexes, view
+from simulator.parts.jit.object_view import mirrored as _mirrored
 from simulator.parts.load import buckets, histogram
-from simulator.parts.machine_code.interpretation import Program
-from simulator.parts.machine_code.object_view import Mirrored, buffer, only_indexes, view
-from simulator.parts.machine_code.object_view import mirrored as _mirrored
 from simulator.systems.load_balancer.kernel import event_loop, server_truth
 from simulator.systems.load_balancer.layout import RULES, State
 
@@ -32,7 +32,7 @@ NoteCondition = Callable[[Mirrored, int, int, int], None]
 def program(rules: Rules) -> tuple[InterpretedRun, InterpretedNote]:
     """event_loop.run and server_truth.note_condition, specialised for these rules."""
     specialised = Program(dict(zip(CONSTANT_RULES, rules, strict=True)), {buckets.bucket_of.py_func: histogram.bucket_of})
-    return specialised.twin(event_loop.run), specialised.twin(server_truth.note_condition.py_func)
+    return specialised.translated(event_loop.run), specialised.translated(server_truth.note_condition.py_func)
 
 
 def functions(state: State) -> tuple[Run, NoteCondition]:
@@ -41,18 +41,18 @@ def functions(state: State) -> tuple[Run, NoteCondition]:
     run_loop, note = program(tuple(int(rules[name]) for name in CONSTANT_RULES))
 
     def run(state: Mirrored, stops: Integers, levels: Integers, victims: Integers, wake: int) -> int:
-        status = run_loop(state.mirror.look(state), buffer(stops), view(levels), buffer(victims), wake)
-        state.mirror.rest()
+        status = run_loop(state.mirror.before_call(state), buffer(stops), view(levels), buffer(victims), wake)
+        state.mirror.after_call()
         return status
 
     def note_condition(state: Mirrored, server: int, now_ns: int, what: int) -> None:
-        note(state.mirror.look(state), server, now_ns, what)
-        state.mirror.rest()
+        note(state.mirror.before_call(state), server, now_ns, what)
+        state.mirror.after_call()
 
     return run, note_condition
 
 
-def mirrored(state: State, strategy: Strategy) -> State:
+def mirrored(state: State, strategy: Strategy) -> Mirrored:
     """Prepare `state` for the interpreted kernel. The strategy's functions run as plain Python."""
     if isinstance(state, Mirrored):
         return state

@@ -1,10 +1,10 @@
-"""Selects the lean kernel, which parts/machine_code/lean.py compiles without the features that a config does not use.
+"""Selects the lean kernel, which parts/jit/lean.py compiles without the features that a config does not use.
 
 The rules in PLAIN are compile-time constants there. With a single request class, SINGLE_CLASS is constant too: counting by class would
 cost a quarter of the speed.
 """
 
-from simulator.parts.machine_code.lean import Rules
+from simulator.parts.jit.lean import Rules
 from simulator.systems.load_balancer.layout import State
 
 PLAIN = dict.fromkeys((

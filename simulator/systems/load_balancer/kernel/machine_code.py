@@ -9,7 +9,7 @@ MachineCode = tuple[Callable[..., Any], tuple[int, ...], Callable[..., Any] | No
 """compiled_run, compiled_strategy, and compiled_note_condition where the strategy asks for it."""
 
 if compiled.POSSIBLE or TYPE_CHECKING:
-    from simulator.parts.machine_code.state_view import addresses
+    from simulator.parts.jit.state_view import addresses
     from simulator.systems.load_balancer.kernel.compilation import compiled_measure, machine_code
 else:
     addresses = compiled_measure = None  # nobody asks for them without machine code

@@ -3,13 +3,13 @@
 import numpy as np
 
 from simulator.parts.load import compilable, laws  # noqa: F401  (Numba is to know the laws)
-from simulator.parts.machine_code.inner import OPTIONS as OPTIONS, inline, make_known, plain
-from simulator.parts.machine_code.priority_queues import heap_push
+from simulator.parts.jit.inner import OPTIONS as OPTIONS, inline, make_jitable, plain
+from simulator.parts.jit.priority_queues import heap_push
 from simulator.systems.load_balancer.kernel import routing
 from simulator.systems.load_balancer.layout import ATTEMPT_DRAWS, CLIENT_OUT, IN_SYSTEM, LEG_END, NOWHERE, SERVER_BACK, SERVER_OUT, WAITING
 
-make_known(routing.balancer_of, forceinline=True)
-make_known(routing.spread)
+make_jitable(routing.balancer_of, forceinline=True)
+make_jitable(routing.spread)
 
 
 @inline

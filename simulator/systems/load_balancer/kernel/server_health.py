@@ -4,7 +4,7 @@ import numpy as np
 
 from simulator.engine.clock import MS, S
 from simulator.parts.load import laws
-from simulator.parts.machine_code.records import record as _record
+from simulator.parts.jit.records import record as _record
 
 GUARD = _record(
     "checks check_interval check_timeout rise fall check_answer check_unejects "

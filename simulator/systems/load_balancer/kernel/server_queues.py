@@ -13,7 +13,7 @@ import numpy as np
 
 from simulator.engine.clock import NEVER
 from simulator.parts.load import laws
-from simulator.parts.machine_code.priority_queues import tree_set
+from simulator.parts.jit.priority_queues import tree_set
 from simulator.systems.load_balancer.actions import PAUSED
 from simulator.systems.load_balancer.kernel.counters import give_slot, queue_down
 from simulator.systems.load_balancer.kernel.scheduling import draws, inline, later, plain, take_sequence

@@ -12,7 +12,7 @@ one slot the very same time.
 import numpy as np
 
 from simulator.engine.clock import NEVER
-from simulator.parts.balancing.slots import LONGEST, give, take_back
+from simulator.parts.balancing.slots import LONGEST, add_work, remove_work
 from simulator.parts.balancing.strategies import BUSY_UNTIL, LOAD, SLOTS, WORKED, WORKED_AT
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.actions import DOWN, PAUSED, REMOVED, STARTING
@@ -32,9 +32,9 @@ def note_arrival(s, r):
     request.ahead = int(truth[LOAD])
     work = laws.whole(request.demand * node.stretch)
     if node.state == PAUSED:
-        give(s.slots, node, 0, work)
+        add_work(s.slots, node, 0, work)
     else:
-        truth[BUSY_UNTIL] = give(s.slots, node, max(now, node.served_to), work)
+        truth[BUSY_UNTIL] = add_work(s.slots, node, max(now, node.served_to), work)
 
 
 @plain
@@ -48,9 +48,9 @@ def note_departure(s, r):
     if request.start < 0 and is_there(node):  # it leaves without having been served
         work = laws.whole(request.demand * node.stretch)
         if node.state == PAUSED:
-            take_back(s.slots, node, 0, work)
+            remove_work(s.slots, node, 0, work)
         else:
-            truth[BUSY_UNTIL] = take_back(s.slots, node, max(now, node.served_to), work)
+            truth[BUSY_UNTIL] = remove_work(s.slots, node, max(now, node.served_to), work)
 
 
 @plain

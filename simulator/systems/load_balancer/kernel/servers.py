@@ -16,7 +16,7 @@ import numpy as np
 from simulator.engine.chance import log, uniform
 from simulator.engine.clock import NEVER
 from simulator.parts.load import laws
-from simulator.parts.machine_code.priority_queues import tree_set
+from simulator.parts.jit.priority_queues import tree_set
 from simulator.systems.load_balancer.actions import DRAINING, PAUSED, REMOVED, UP
 from simulator.systems.load_balancer.kernel.counters import give_slot, queue_down, queue_up, take_slot
 from simulator.systems.load_balancer.kernel.scheduling import later, plain, take_sequence

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple, TypeVar
 
 from simulator.engine.clock import ns_from_ms
-from simulator.parts.locks import Lock, Waiting, free, granted, next_in_turn, released
+from simulator.parts.locks import Lock, Waiting, free, granted, next_grantable, released
 from simulator.systems.replicated_store.messages import NOTHING, Tag, Version
 from simulator.systems.replicated_store.transactions.coordinator import Coordinator
 from simulator.systems.replicated_store.transactions.messages import CanCommit, Decide, Decided, Doubt, Peek, Peeked, Txn, Vote, Written
@@ -147,7 +147,7 @@ class Shard(Coordinator):
         self._grant_waiters()
 
     def _grant_waiters(self) -> None:
-        while (name := next_in_turn(self.locks, self.waiting)) is not None:
+        while (name := next_grantable(self.locks, self.waiting)) is not None:
             wanted = self.waiting[name]
             self.waiting = without(self.waiting, name)
             self.locks = granted(self.locks, name, wanted.key, wanted.write)

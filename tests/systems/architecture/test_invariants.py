@@ -3,7 +3,7 @@
 import pytest
 
 from tests.proof import seeds
-from tests.systems.architecture.drawings import ROUGH, answered, built, chain, clients, constant, go, link, shop
+from tests.systems.architecture.diagrams import ROUGH, answered, built, chain, clients, constant, go, link, shop
 
 pytestmark = pytest.mark.xdist_group("architecture")
 RESTING = {"parts": [clients(3), {"kind": "function", "limit": 10_000, "steps": [{"do": "work", "time": constant(1000)}]}],

@@ -14,7 +14,7 @@ from simulator.systems.architecture.steps import MAX_STEPS, Steps
 GRPC, LAMBDA = "gRPC, proposal A6", "AWS Lambda Developer Guide"
 ASYNCHRONOUS = f"{LAMBDA}, asynchronous invocation"
 NAME = "^[a-z][a-z0-9_]{0,30}$"
-PARTS_AT_MOST, INSTANCES_AT_MOST, MAX_USERS = 100, 1000, 2_000_000
+MAX_COMPONENTS, MAX_INSTANCES, MAX_USERS = 100, 1000, 2_000_000
 
 
 def _name(default: str) -> str:
@@ -23,7 +23,7 @@ def _name(default: str) -> str:
 
 
 def _instances(default: int = 1) -> int:
-    return quantity(default, N_("Instances"), ge=1, le=INSTANCES_AT_MOST)
+    return quantity(default, N_("Instances"), ge=1, le=MAX_INSTANCES)
 
 
 def _cores(default: int = 1) -> int:

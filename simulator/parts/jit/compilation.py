@@ -23,7 +23,7 @@ from numba.core.registry import cpu_target
 from numba.core.typing import Signature
 
 from simulator.engine import compiled
-from simulator.parts.machine_code import enum_folding, inner, marks, random_numbers  # noqa: F401  (two register extensions with Numba)
+from simulator.parts.jit import enum_folding, inner, marks, random_numbers  # noqa: F401  (two register extensions with Numba)
 
 
 class Unit(NamedTuple):
@@ -56,12 +56,12 @@ def address(unit: Unit) -> int:
     return int(result.library.get_pointer_to_function(result.fndesc.llvm_func_name))
 
 
-def can_be_had(units: Iterable[Unit]) -> bool:
+def are_available(units: Iterable[Unit]) -> bool:
     """Whether the units are available without waiting for another process: all are cached, or this process is the one that compiles."""
-    return not compiled.elsewhere[0] or are_there(units)
+    return not compiled.elsewhere[0] or are_cached(units)
 
 
-def are_there(units: Iterable[Unit]) -> bool:
+def are_cached(units: Iterable[Unit]) -> bool:
     """Whether all units are in the disk cache."""
     return all(map(_is_cached, units))
 

@@ -10,11 +10,11 @@ from django.utils import timezone
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, mine, needs_change, needs_create
-from simulator.runs.challenges.tries import attempt_count, record_verdict, verdict
+from simulator.runs.challenges.attempts import attempt_count, record_verdict, verdict
 from simulator.runs.models import Assignment, Challenge, HandIn, Run, State
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import of_session
-from simulator.runs.privacy.confirmations import needs_consent, of_sharing
+from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.told import kept
 
 CHALLENGES_AT_MOST = 50
@@ -71,7 +71,7 @@ def submit(assignment: Assignment, challenge: Challenge, run: Run, who: Who, nam
     if earlier and earlier.name != name:
         sentence = N_("{name} has already submitted this run. Solve the challenge with a run of your own.")
         raise Mistake("name", Phrase(sentence, name=earlier.name), status=409)
-    needs_consent(of_sharing(run, str(Visibility.UNLISTED)), confirmed)  # the teacher gets to see the run
+    needs_consent(sharing_warning(run, str(Visibility.UNLISTED)), confirmed)  # the teacher gets to see the run
     judgement = verdict(challenge, run, answer)
     if earlier and (earlier.met or not judgement.met):
         return earlier

@@ -9,7 +9,7 @@ from functools import cache
 from types import FunctionType, SimpleNamespace
 from typing import TYPE_CHECKING
 
-from simulator.parts.machine_code.marks import Compiler, Decorator, JITCodeLibrary, njit, register_jitable
+from simulator.parts.jit.marks import Compiler, Decorator, JITCodeLibrary, njit, register_jitable
 
 if TYPE_CHECKING:
     from numba.core.cpu import CPUContext
@@ -46,7 +46,7 @@ plain: Decorator = njit(**INNER)
 
 
 @cache
-def make_known(function: Callable[..., object], forceinline: bool = False) -> None:
+def make_jitable(function: Callable[..., object], forceinline: bool = False) -> None:
     """Let compiled code call an undecorated function."""
     register_jitable(forceinline=forceinline, **INNER)(function)
 

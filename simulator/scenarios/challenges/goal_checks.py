@@ -36,12 +36,12 @@ class MetricRow(TypedDict):
 
 
 @singledispatch
-def wanted(goal: Goal, system: System) -> Phrase:
+def describe_goal(goal: Goal, system: System) -> Phrase:
     """The description of `goal` that the player reads."""
     raise NotImplementedError(goal.kind)
 
 
-def found(goal: Goal, evidence: Evidence) -> Finding:
+def check_goal(goal: Goal, evidence: Evidence) -> Finding:
     """Check whether the run meets `goal`."""
     met, sentence = _check(goal, evidence)
     return Finding("goal", met, sentence)
@@ -66,7 +66,7 @@ def _property_text(system: System, key: str) -> Phrase:
 # Invariants and events
 
 
-@wanted.register
+@describe_goal.register
 def _describe_invariant(goal: InvariantGoal, system: System) -> Phrase:
     if not goal.property:
         return Phrase(N_("Violate one of the system's invariants.") if goal.broken else N_("Do not violate any invariant."))
@@ -86,7 +86,7 @@ def _check_invariant(goal: InvariantGoal, evidence: Evidence) -> tuple[bool, Phr
     return not goal.broken, Phrase(N_("Holds: {promise}"), promise=_property_text(evidence.document.facts, goal.property))
 
 
-@wanted.register
+@describe_goal.register
 def _describe_event(goal: EventGoal, system: System) -> Phrase:
     template = N_("Make this happen: {event}") if goal.happens else N_("Prevent this: {event}")
     return Phrase(template, event=_property_text(system, goal.property))
@@ -103,7 +103,7 @@ def _check_event(goal: EventGoal, evidence: Evidence) -> tuple[bool, Phrase]:
 # Gauges and histories
 
 
-@wanted.register
+@describe_goal.register
 def _describe_gauge(goal: GaugeGoal, system: System) -> Phrase:
     title = Phrase(system.gauges[goal.gauge][0])
     if goal.at_least is not None:
@@ -112,7 +112,7 @@ def _describe_gauge(goal: GaugeGoal, system: System) -> Phrase:
 
 
 @_check.register
-def _gauge_found(goal: GaugeGoal, evidence: Evidence) -> tuple[bool, Phrase]:
+def _check_gauge(goal: GaugeGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     samples = [sample for sample in evidence.samples(goal.gauge) if not isnan(sample[1])]
     title = Phrase(evidence.document.facts.gauges[goal.gauge][0])
     if not samples:
@@ -123,7 +123,7 @@ def _gauge_found(goal: GaugeGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     return enough and (goal.at_most is None or peak <= goal.at_most), sentence
 
 
-@wanted.register
+@describe_goal.register
 def _describe_consistency(goal: ConsistencyGoal, _system: System) -> Phrase:
     template = N_("The client history must violate this consistency model: {model}") if goal.broken else N_(
         "The client history must satisfy this consistency model: {model}")
@@ -149,7 +149,7 @@ def metrics_of(system: System, summary: RunSummary) -> dict[str, MetricRow]:
     return {row["key"]: cast(MetricRow, row) for row in compared(system.measures, None, summary)}
 
 
-@wanted.register
+@describe_goal.register
 def _describe_metric(goal: MeasureGoal, system: System) -> Phrase:
     metric = next((measure for measure in system.measures if measure.at == goal.measure), None)
     title, unit = Phrase(goal.title or (metric and metric.title) or goal.measure), metric.unit if metric else ""
@@ -168,7 +168,7 @@ def _check_metric(goal: MeasureGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     return within, Phrase(N_("{title}: {value}"), title=Phrase(row["title"]), value=figure(value, row["unit"]))
 
 
-@wanted.register
+@describe_goal.register
 def _describe_failures(goal: FailuresGoal, _system: System) -> Phrase:
     return Phrase(N_("Unsuccessful requests: at most {most}"), most=figure(goal.at_most, "share"))
 
@@ -181,7 +181,7 @@ def _check_failures(goal: FailuresGoal, evidence: Evidence) -> tuple[bool, Phras
     return share <= goal.at_most, Phrase(N_("Unsuccessful requests: {share}"), share=figure(share, "share"))
 
 
-@wanted.register
+@describe_goal.register
 def _describe_slo(_goal: ObjectiveGoal, _system: System) -> Phrase:
     return Phrase(N_("Meet the SLO."))
 
@@ -194,7 +194,7 @@ def _check_slo(_goal: ObjectiveGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     return slo["met"], Phrase(slo["template"], **slo["values"])
 
 
-@wanted.register
+@describe_goal.register
 def _describe_servers(goal: ServersGoal, _system: System) -> Phrase:
     return Phrase(N_("Servers: at most {most}"), most=goal.at_most)
 
@@ -208,7 +208,7 @@ def _check_servers(goal: ServersGoal, evidence: Evidence) -> tuple[bool, Phrase]
 # Planted bugs
 
 
-@wanted.register
+@describe_goal.register
 def _describe_bug(_goal: BugGoal, _system: System) -> Phrase:
     return Phrase(N_("Identify the missing rule."))
 

@@ -7,7 +7,7 @@ import pytest
 from simulator.engine import system
 from simulator.engine.system import registered
 from simulator.scenarios.document import parse
-from simulator.scenarios.experiments import ranking, studied
+from simulator.scenarios.experiments import metric_replication, ranking
 from simulator.scenarios.experiments.axes import options, setting_of
 from simulator.scenarios.experiments.plan import compared_axis, planned
 from simulator.scenarios.experiments.proposal import proposed_axes
@@ -29,7 +29,7 @@ def cell(*values, better=-1, unit="s", broken=()) -> dict:
     records = [{"seed": seed, "events": 1, "breaches": ["once"] if seed in broken else [], "worst_ns": dict(broken).get(seed),
                 "metrics": [{"key": "job_s", "title": "Time", "unit": unit, "better": better, "value": value}]}
                for seed, value in enumerate(values, 1)]
-    return {"records": records, "facts": studied.facts(parse(JOB), records)}
+    return {"records": records, "facts": metric_replication.facts(parse(JOB), records)}
 
 
 def around(mean: float, jitter: float = 0.0, **more) -> dict:
@@ -50,10 +50,10 @@ def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
 @pytest.mark.parametrize("key", STUDIED)
 def test_a_replication_has_the_numbers_of_the_run_of_its_seed(key):
     document = parse(JOB | {"system": key})
-    summary, record = simulate(document, 5), studied.record(document, 5)
+    summary, record = simulate(document, 5), metric_replication.record(document, 5)
     told = {metric["key"]: metric["value"] for metric in summary["metrics"]}
     expected = {key: told[key] for key in document.facts.experiment_metrics if key in told}
-    assert studied.values(record) == pytest.approx(expected, rel=1e-11)
+    assert metric_replication.values(record) == pytest.approx(expected, rel=1e-11)
     assert record["metrics"][0]["key"] == document.facts.experiment_metrics[0] and record["metrics"][0]["better"] != 0
     assert record["events"] == summary["events"]
 
@@ -61,7 +61,7 @@ def test_a_replication_has_the_numbers_of_the_run_of_its_seed(key):
 def test_a_replication_says_which_promises_it_broke_and_when():
     document = builtin()["mapreduce-two-attempts"]
     faulty = parse(document.document() | {"beats": None, "config": document.config | {"faulty": "output_is_not_renamed"}})
-    breaches, record = simulate(faulty, 2)["breaches"], studied.record(faulty, 2)
+    breaches, record = simulate(faulty, 2)["breaches"], metric_replication.record(faulty, 2)
     assert breaches and record["breaches"] == sorted(breach["property"]
                                                      for breach in breaches) and record["worst_ns"] == breaches[0]["at_ns"]
 
@@ -70,7 +70,8 @@ def test_what_is_no_number_has_no_value_and_rounding_errors_are_dropped(monkeypa
     told = [("a", "A", float("nan"), ""), ("b", "B", "text", ""), ("c", "C", True, "yes"), ("d", "D", 0.1 + 0.2, "")]
     changed = replace(registered()["map_reduce"], metrics=lambda _cluster: told, experiment_metrics=("d", "absent", "c", "b", "a"))
     monkeypatch.setitem(system._systems, "map_reduce", changed)
-    assert list(studied.values(studied.record(parse(JOB), 1)).items()) == [("d", 0.3), ("c", 1.0), ("b", None), ("a", None)]
+    assert list(metric_replication.values(metric_replication.record(parse(JOB), 1)).items()) == [("d", 0.3), ("c", 1.0), ("b", None),
+                                                                                                 ("a", None)]
 
 
 # One cell
@@ -131,7 +132,7 @@ def test_a_metric_that_tells_nobody_apart_points_to_those_that_do_and_one_withou
         for record in cell["records"]:
             record["metrics"] += [{"key": key, "title": key.title(), "unit": "", "better": 0, "value": value}
                                   for key, value in (("again", None), ("copies", copies))]
-        cell["facts"] = studied.facts(parse(JOB), cell["records"])
+        cell["facts"] = metric_replication.facts(parse(JOB), cell["records"])
     found, sentence = answered(cells, JOBS)
     assert found["measures"] == ["job_s", "copies"] and sentence.endswith("3 configurations. Metrics with significant differences: Copies.")
 

@@ -8,7 +8,7 @@ from numba.core import ir
 from numba.core.ir_utils import get_definition, guard
 from numba.core.rewrites import Rewrite, register_rewrite
 
-from simulator.parts.machine_code.tables import KernelEnum
+from simulator.parts.jit.tables import KernelEnum
 
 
 @register_rewrite("before-inference")

@@ -10,14 +10,14 @@ from numba import types
 
 from simulator.engine.chance import key
 from simulator.engine.clock import S
+from simulator.parts.jit.compilation import Unit, _Cache, address, are_cached, entry_point
+from simulator.parts.jit.inner import make_jitable
+from simulator.parts.jit.interpretation import Program
+from simulator.parts.jit.object_view import Records, mirrored, view
+from simulator.parts.jit.records import record
+from simulator.parts.jit.state_view import Called, StateView, addresses, signature_of
 from simulator.parts.load import ahead, laws, rate_curve, workload
 from simulator.parts.load.ahead import AHEAD, next_arrival
-from simulator.parts.machine_code.compilation import Unit, _Cache, address, are_there, entry_point
-from simulator.parts.machine_code.inner import make_known
-from simulator.parts.machine_code.interpretation import Program
-from simulator.parts.machine_code.object_view import Records, mirrored, view
-from simulator.parts.machine_code.records import record
-from simulator.parts.machine_code.state_view import Called, StateView, addresses, signature_of
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.oracle import Oracle
 
@@ -68,7 +68,7 @@ def called(function, name):
     def call(s, owner, k):
         return function(k) + 100 * owner
 
-    make_known(function)
+    make_jitable(function)
     call.__qualname__ = f"{function.__name__}.{name}"
     return call
 
@@ -94,7 +94,7 @@ def test_functions_of_several_owners_are_called_by_their_addresses():
     seen = StateView(state, FUNCTIONS)
     units = [Unit(function, signature_of(seen, name), (), called, name) for name in FUNCTIONS for function in (tenth, tripled)]
     places = [address(unit) for unit in units]
-    assert are_there(units)
+    assert are_cached(units)
     behind, found = addresses(state, (places[0], places[3], places[1], places[2])), np.zeros(8, np.int64)
     entry_point(Unit(ask, types.void(seen, types.int64[::1]), ()))(behind.ctypes.data, found)
     assert found.tolist() == [0, 0, 106, 100, 0, 12, 118, 100]
@@ -106,9 +106,9 @@ def test_machine_code_from_before_an_update_is_compiled_anew_where_its_classes_h
     kept._impl.locator.ensure_cache_path()
     with open(kept._cache_file._index_path, "wb") as file:
         file.write(pickle.dumps(numba.__version__) + b"csimulator.that_has_moved\nStateView\n.")
-    assert not are_there([unit])
+    assert not are_cached([unit])
     assert entry_point(unit)(8) == 4
-    assert are_there([unit])
+    assert are_cached([unit])
 
 
 @pytest.mark.quick_rows("arrivals2")
@@ -121,7 +121,7 @@ def test_every_kernel_sends_the_same_requests_for_the_same_seed(arrivals):
     unit = Unit(send, types.void(StateView(state, {}), types.float64[:, ::1]), (ahead, laws, rate_curve, workload))
     behind, found, interpreted = addresses(state, ()), *np.zeros((2, 2, 1 + max(sent)))
     plain = mirrored(new_state(config, 1), ("cells",), ())
-    Program({"curved": int(state.rules["curved"][0])}, {}).twin(send)(plain.mirror.look(plain), view(interpreted))
+    Program({"curved": int(state.rules["curved"][0])}, {}).translated(send)(plain.mirror.before_call(plain), view(interpreted))
     entry_point(unit)(behind.ctypes.data, found)
     assert interpreted.tolist() == found.tolist()
     assert {k: found[0, k] for k in sent} == sent and len(sent) > 150
@@ -133,5 +133,5 @@ def test_a_record_with_a_single_field_is_written_back():
     array = np.zeros(2, np.dtype([("count", np.int64)]))
     records = Records(array)
     records[1].count = 7
-    records.settle()
+    records.write_back()
     assert array["count"].tolist() == [0, 7]

@@ -19,11 +19,11 @@ from typing import TypeVar, cast
 import numpy as np
 
 from simulator.engine import chance
-from simulator.parts.machine_code import priority_queues
-from simulator.parts.machine_code.inner import python_function
-from simulator.parts.machine_code.lean import fold_comparison
-from simulator.parts.machine_code.marks import Dispatcher
-from simulator.parts.machine_code.object_view import HeapNode, TreeNode
+from simulator.parts.jit import priority_queues
+from simulator.parts.jit.inner import python_function
+from simulator.parts.jit.lean import fold_comparison
+from simulator.parts.jit.marks import Dispatcher
+from simulator.parts.jit.object_view import HeapNode, TreeNode
 
 R = TypeVar("R")
 Function = Callable[..., object]
@@ -38,7 +38,7 @@ class Program:
         self._rules = dict(rules)
         self._translated: dict[Function, Function] = {**REPLACED, **replaced}
 
-    def twin(self, function: Callable[..., R]) -> Callable[..., R]:
+    def translated(self, function: Callable[..., R]) -> Callable[..., R]:
         """The translation of `function`, which takes views in place of arrays. Callees are translated lazily: most are never called."""
         if function not in self._translated:
             self._translated[function] = self._translate(python_function(function))
@@ -61,7 +61,7 @@ class Program:
             return self._translated[function]
 
         def stub(*arguments: object) -> object:
-            namespace[name] = translated = self.twin(function)
+            namespace[name] = translated = self.translated(function)
             return translated(*arguments)
 
         return stub

@@ -8,14 +8,14 @@ from simulator.runs import Mistake
 from simulator.runs.access import Who, mine
 from simulator.runs.challenges.evidence import evidence_of
 from simulator.runs.challenges.presentation import verdict_json
+from simulator.runs.challenges.repository import parsed
 from simulator.runs.challenges.secret import attempt_of, secret_of
-from simulator.runs.challenges.shelf import parsed
 from simulator.runs.challenges.types import VerdictJson
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.runs.creation import create_run
 from simulator.scenarios.challenges.document import ChallengeDocument
-from simulator.scenarios.challenges.judging import Judgement, judge
+from simulator.scenarios.challenges.grading import Grade, grade_run
 from simulator.scenarios.challenges.options import value_at
 
 
@@ -37,7 +37,7 @@ def check_run(challenge: Challenge, run: Run, who: Who, answer: str = "") -> Ver
     return verdict_json(judgement, parsed(challenge))
 
 
-def verdict(challenge: Challenge, run: Run, answer: str) -> Judgement:
+def verdict(challenge: Challenge, run: Run, answer: str) -> Grade:
     """Whether `run` solves `challenge`. Raises Mistake if it has not finished, or if `answer` is not a planted bug of the system."""
     document, secret = parsed(challenge), secret_of(run)
     if secret and secret.attempt.challenge_id != challenge.pk:  # a student's own challenge would confirm guesses without counting them
@@ -47,11 +47,11 @@ def verdict(challenge: Challenge, run: Run, answer: str) -> Judgement:
     return web_jobs.call(_judge, document, run, answer)
 
 
-def _judge(challenge: ChallengeDocument, run: Run, answer: str) -> Judgement:
-    return judge(challenge, evidence_of(run, answer))
+def _judge(challenge: ChallengeDocument, run: Run, answer: str) -> Grade:
+    return grade_run(challenge, evidence_of(run, answer))
 
 
-def record_verdict(challenge: Challenge, run: Run, who: Who, answer: str, assignment: Assignment | None, judgement: Judgement) -> None:
+def record_verdict(challenge: Challenge, run: Run, who: Who, answer: str, assignment: Assignment | None, judgement: Grade) -> None:
     """Record the verdict. It counts as an attempt only if the actions or the answer are new."""
     attempt, _new = Try.objects.get_or_create(run=run, defaults={"challenge": challenge, "assignment": assignment, **who.marks()})
     if attempt.challenge_id != challenge.pk:

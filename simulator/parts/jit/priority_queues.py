@@ -7,7 +7,7 @@ heap: a binary heap of messages on their way and of timers.
 
 import numpy as np
 
-from simulator.parts.machine_code.inner import inline
+from simulator.parts.jit.inner import inline
 
 ONE = np.uint64(1)
 

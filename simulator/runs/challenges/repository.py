@@ -16,7 +16,7 @@ from simulator.runs.models import Challenge, Run
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.scenarios.challenges.document import ChallengeDocument, parse
-from simulator.scenarios.challenges.judging import judge, needs_met, prove
+from simulator.scenarios.challenges.grading import grade_run, require_solved, validate_solution
 from simulator.scenarios.challenges.library import challenges
 
 KEY_LENGTH = 60
@@ -102,8 +102,8 @@ def _prove(challenge: ChallengeDocument, solved_by: Run | None) -> None:
     for document in (challenge.played, challenge.with_options(challenge.solution.options)):
         needs_to_fit(document, varied=True)
     if solved_by is not None:
-        needs_met(judge(challenge, evidence_of(solved_by, challenge.solution.answer)))
-    prove(challenge, solved_by is None)
+        require_solved(grade_run(challenge, evidence_of(solved_by, challenge.solution.answer)))
+    validate_solution(challenge, solved_by is None)
 
 
 def _key(document: ChallengeDocument) -> str:

@@ -13,8 +13,8 @@ from inspect import getsource
 from textwrap import dedent
 from types import CodeType, FunctionType
 
-from simulator.parts.machine_code.inner import inline, plain, python_function
-from simulator.parts.machine_code.marks import Dispatcher
+from simulator.parts.jit.inner import inline, plain, python_function
+from simulator.parts.jit.marks import Dispatcher
 
 Rules = tuple[tuple[str, int], ...]
 """The names and values of the rules that are constant."""
@@ -48,10 +48,10 @@ class _RuleFolder(ast.NodeTransformer):
 
 @cache
 def _specialize_inner(function: "Dispatcher[..., object]", rules: Rules) -> "Dispatcher[..., object]":
-    return (inline if function.targetoptions.get("forceinline") else plain)(twin(function, rules))
+    return (inline if function.targetoptions.get("forceinline") else plain)(specialize(function, rules))
 
 
-def twin(function: Callable[..., object], rules: Rules) -> FunctionType:
+def specialize(function: Callable[..., object], rules: Rules) -> FunctionType:
     """An undecorated copy of `function` that is specialized for these rules, as are all its callees."""
     original = python_function(function)
     namespace = original.__globals__

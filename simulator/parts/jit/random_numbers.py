@@ -10,8 +10,8 @@ from math import ldexp
 import numpy as np
 
 from simulator.engine import chance
-from simulator.parts.machine_code.inner import INNER
-from simulator.parts.machine_code.marks import intrinsic, overload, types
+from simulator.parts.jit.inner import INNER
+from simulator.parts.jit.marks import intrinsic, overload, types
 
 GOLDEN = np.uint64(chance.GOLDEN)
 FIRST, SECOND = np.uint64(0xBF58476D1CE4E5B9), np.uint64(0x94D049BB133111EB)

@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from simulator.parts.machine_code.records import MATCH, MESSAGE
+from simulator.parts.jit.records import MATCH, MESSAGE
 
 Array = NDArray[np.generic]
 _STRUCT_FORMATS = {"i": "q", "u": "Q", "f": "d"}
@@ -66,7 +66,7 @@ class Records(dict[int, object]):
         record = self[index] = self._codec.to_object(self._codec.struct.unpack_from(self._bytes, index * self._codec.struct.size))
         return record
 
-    def settle(self) -> None:
+    def write_back(self) -> None:
         """Write all records back, and drop the objects."""
         pack, size, to_values = self._codec.struct.pack_into, self._codec.struct.size, self._codec.to_values
         for index, record in self.items():
@@ -92,12 +92,12 @@ class Rows(dict[int, "ArrayView"]):
         row = self[index] = view(self._array[index])
         return row
 
-    def settle(self) -> None:
+    def write_back(self) -> None:
         """Write back the records of all rows."""
         if self._array.dtype.names:
             for row in self.values():
                 assert not isinstance(row, memoryview)
-                row.settle()
+                row.write_back()
 
 
 class TreeNode(NamedTuple):
@@ -135,7 +135,7 @@ class NodeList(list[TreeNode | HeapNode]):
         self[:] = [self.node_class(*values) for values in self._array[:used].tolist()]
         self.loaded = True
 
-    def settle(self) -> None:
+    def write_back(self) -> None:
         """Write all nodes back. They have to be loaded again before the next use."""
         if self.loaded:
             nodes = list(self)
@@ -181,7 +181,7 @@ class Mirror:
         self._last_state: Mirrored | None = None
         self._arrays: dict[str, Array] = {}
 
-    def look(self, state: "Mirrored") -> Any:
+    def before_call(self, state: "Mirrored") -> Any:
         """Prepare the view for a kernel call, and return it. `state` may have other arrays than at the previous call."""
         if self._last_state is not state:
             for name, array in zip(self._fields, tuple.__iter__(state), strict=True):
@@ -195,15 +195,15 @@ class Mirror:
                 nodes.load(getattr(self.view.cells[0], self._heap_size) if nodes.node_class is HeapNode else len(nodes))
         return self.view
 
-    def settle(self, name: str) -> None:
+    def write_back(self, name: str) -> None:
         """Write back an array that other code is about to read or change."""
         if name in self._arrays:
-            getattr(self.view, name).settle()
+            getattr(self.view, name).write_back()
 
-    def rest(self) -> None:
+    def after_call(self) -> None:
         """Write back the held arrays after a kernel call."""
         for name in self._held:
-            getattr(self.view, name).settle()
+            getattr(self.view, name).write_back()
 
 
 @cache
@@ -241,7 +241,7 @@ def _mirrored_class(state_class: Any, cached: tuple[str, ...]) -> type:
 
 def _write_back_property(name: str, index: int) -> property:
     def get(state: Mirrored) -> Array:
-        state.mirror.settle(name)
+        state.mirror.write_back(name)
         return tuple.__getitem__(state, index)
 
     return property(get)

@@ -20,7 +20,7 @@ from numba.core.typing.templates import AbstractTemplate, AttributeTemplate, Sig
 from numba.extending import NativeValue, infer_getattr, lower_builtin, lower_getattr_generic, models, register_model, unbox
 from numba.np.arrayobj import populate_array
 
-from simulator.parts.machine_code.tables import Ints
+from simulator.parts.jit.tables import Ints
 
 WORD = ir.IntType(64)
 

@@ -8,7 +8,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.challenges.document import Attempt, ChallengeDocument
 from simulator.scenarios.challenges.evidence import Evidence, run_locally
 from simulator.scenarios.challenges.finding import Finding
-from simulator.scenarios.challenges.goal_judges import found
+from simulator.scenarios.challenges.goal_checks import check_goal
 from simulator.scenarios.challenges.rules import check_rules, faults
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -19,7 +19,7 @@ EVENTS_AT_MOST = {"actors": 400_000, "traffic": 2_000_000}
 
 
 @dataclass(frozen=True, slots=True)
-class Judgement:
+class Grade:
     """met: whether the challenge is solved. faults: how many were used. untouched: the player made no change and gave no answer."""
 
     met: bool
@@ -28,28 +28,28 @@ class Judgement:
     findings: tuple[Finding, ...]
 
 
-def judge(challenge: ChallengeDocument, evidence: Evidence) -> Judgement:
+def grade_run(challenge: ChallengeDocument, evidence: Evidence) -> Grade:
     """Check whether the run solves the challenge, with a finding for each goal and each relevant rule."""
-    findings = (*(found(goal, evidence) for goal in challenge.goals), *check_rules(challenge.rules, challenge.played, evidence))
+    findings = (*(check_goal(goal, evidence) for goal in challenge.goals), *check_rules(challenge.rules, challenge.played, evidence))
     bug_goals = [index for index, goal in enumerate(challenge.goals) if goal.kind == "bug"] if evidence.answer else []
     if not all(finding.met for index, finding in enumerate(findings) if index not in bug_goals):  # otherwise any run could confirm a guess
         withheld = Finding("goal", False, Phrase(N_("Your answer is checked once the run meets all other goals and rules.")))
         findings = tuple(withheld if index in bug_goals else finding for index, finding in enumerate(findings))
     untouched = not evidence.journal and not evidence.answer and evidence.document.config == challenge.played.config
-    return Judgement(all(finding.met for finding in findings), faults(challenge.facts, evidence.journal), untouched, findings)
+    return Grade(all(finding.met for finding in findings), faults(challenge.facts, evidence.journal), untouched, findings)
 
 
-def grade_attempt(challenge: ChallengeDocument, attempt: Attempt) -> Judgement:
+def grade_attempt(challenge: ChallengeDocument, attempt: Attempt) -> Grade:
     """Run `attempt` in this process and grade it."""
-    return judge(challenge, run_locally(challenge.with_options(attempt.options), attempt.actions(), attempt.answer))
+    return grade_run(challenge, run_locally(challenge.with_options(attempt.options), attempt.actions(), attempt.answer))
 
 
-def prove(challenge: ChallengeDocument, solution: bool = True) -> None:
+def validate_solution(challenge: ChallengeDocument, solution: bool = True) -> None:
     """Raise Mistake unless the stored solution passes and an empty attempt does not. solution=False skips a solution already graded."""
     require_short_run(challenge.played)
     if solution:
         require_short_run(challenge.with_options(challenge.solution.options), challenge.solution.actions())
-        needs_met(grade_attempt(challenge, challenge.solution))
+        require_solved(grade_attempt(challenge, challenge.solution))
     if grade_attempt(challenge, Attempt()).met:
         raise Mistake("goals", N_("These goals are trivial: the scenario meets them without any changes."))
 
@@ -60,7 +60,7 @@ def require_short_run(document: ScenarioDocument, journal: Iterable[Action] = ()
         raise Mistake("scenario.duration_s", N_("This run is too long to check here. Reduce duration_s or the load."), status=413)
 
 
-def needs_met(judgement: Judgement) -> None:
+def require_solved(judgement: Grade) -> None:
     """Raise Mistake with the first unmet goal or rule if the stored solution does not pass."""
     if not judgement.met:
         missing = next(finding.sentence for finding in judgement.findings if not finding.met)
