@@ -231,7 +231,7 @@ def test_what_is_no_recording_is_refused_in_one_sentence(data, words):
 
 @pytest.mark.proof
 def test_a_gzip_bomb_stops_early():
-    with pytest.raises(Mistake, match="expands more than 200-fold") as failure:
+    with pytest.raises(Mistake, match="compression ratio above 200:1") as failure:
         read(_bomb())
     assert failure.value.status == 413
 

@@ -7,7 +7,7 @@ from simulator.judges.service import HANGING_AT_LEAST, judge, percent_ceil, perc
 
 
 def test_a_load_is_served_where_enough_of_it_is_answered():
-    assert judge(True, 1000, 0).sentence == "Load served: all 1,000 requests succeeded, and all queues are stable."
+    assert judge(True, 1000, 0).sentence == "Load sustained: all 1,000 requests succeeded, and all queues are stable."
     assert judge(True, 999, 1).served and not judge(True, 998, 2).served
     assert judge(True, 998, 2, most=0.01).served, "how much may fail is for the clients to say"
 

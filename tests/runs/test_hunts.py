@@ -315,7 +315,7 @@ def test_a_hunt_for_a_history_that_a_model_rejects_ends_with_a_minimal_schedule(
     hunt = start(document=STALE, seeds=10, model="linearizable")
     work()
     said = answer(hunt, who)
-    assert said["state"] == "done" and said["model"] == "linearizable" and said["wanted"] == "Every history satisfies the model: Linearizable."
+    assert said["state"] == "done" and said["model"] == "linearizable" and said["wanted"] == "Every history satisfies this consistency model: Linearizable."
     assert list(said["properties"]) == ["linearizable"] and said["violations"] > 0
     assert said["worst"]["property"] == "linearizable" and said["worst"]["sentence"].endswith(".")
     assert said["shrunk"]["minimal"] and len(said["shrunk"]["actions"]) <= len(said["worst"]["actions"])

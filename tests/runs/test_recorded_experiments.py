@@ -41,7 +41,7 @@ def test_each_seed_is_another_day_and_a_run_shows_it(recording, who, experiment_
     assert run.summary["sent"] == cell.records[1]["sent"]
     assert run.summary["latency_ms"]["mean"] == pytest.approx(cell.records[1]["mean_ms"])
     said = service.experiment_json(experiment, who)["assumptions"]
-    assert any("Each seed resamples a day" in line for line in said) and any("The intervals cover 95 % of such days" in line
+    assert any("Each seed resamples a day" in line for line in said) and any("The intervals cover 95 % of the resampled days" in line
                                                                              for line in said)
 
 

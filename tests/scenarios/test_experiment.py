@@ -323,7 +323,7 @@ def test_the_findings_and_their_sentence():
     assert first["mean_ms"]["difference"] == pytest.approx(gap, rel=1e-9)
     assert {load["largest_stable"] for load in answer["loads"]} == {8} and not any(load["open"] for load in answer["loads"])
     said = str(findings.sentence(base, plan, answer, found))
-    assert said == ("The highest load served is 8 requests/s. "
+    assert said == ("The highest sustained load is 8 requests/s. "
                     "Least connections has a significantly lower p99 latency than all others at 2 of 3 points.")
 
 

@@ -21,12 +21,12 @@ def loads(*largest: int | None, name: str = "served") -> dict:
 
 
 @pytest.mark.parametrize(("found", "said"), [
-    (loads(None, None, 160, 120), "The highest load served is 160 requests/s or more with Power of two choices; "
+    (loads(None, None, 160, 120), "The highest sustained load is 160 requests/s or more with Power of two choices; "
                                   "with Random and Round robin it is below 80 requests/s, the lowest load tested."),
-    (loads(None, None, None, None), "Even the lowest load tested, 80 requests/s, is not served."),
-    (loads(160, 160, 160, 160), "All tested loads are served, up to 160 requests/s."),
-    (loads(120, 120, 120, 120), "The highest load served is 120 requests/s."),
-    (loads(80, 120, 120, 120), "The highest load served is 120 requests/s with Round robin, Power of two choices and "
+    (loads(None, None, None, None), "Even the lowest load tested, 80 requests/s, is not sustained."),
+    (loads(160, 160, 160, 160), "All tested loads are sustained, up to 160 requests/s."),
+    (loads(120, 120, 120, 120), "The highest sustained load is 120 requests/s."),
+    (loads(80, 120, 120, 120), "The highest sustained load is 120 requests/s with Round robin, Power of two choices and "
                                "Least connections; with Random it is 80 requests/s."),
     (loads(None, 120, 120, 120, name="met"),
      "The highest load that meets the SLO is 120 requests/s with Round robin, Power of two choices and Least connections; "
@@ -41,7 +41,7 @@ def test_growth_is_told_as_a_multiple_of_what_was_recorded():
                       "config": {"arrivals": {"law": "recorded", "recording": "0123456789abcdef"}, "service": {"law": "recorded"}}})
     plan = {"axes": [PLAN["axes"][0], {"path": "arrivals.growth", "values": [0.8, 1, 1.2]}]}
     found = {"points": [], "loads": [{"at": [0, None], "axis": 1, "largest_served": 1, "served_open": False}]}
-    assert str(headline(document, plan, found, [], "p99_ms")) == "The highest load served is recorded load × 1."
+    assert str(headline(document, plan, found, [], "p99_ms")) == "The highest sustained load is recorded load × 1."
 
 
 def compared(latencies: list[float | None], lower: dict[tuple[int, int], str]) -> tuple[dict, list[dict]]:
@@ -67,10 +67,10 @@ TWO = {(0, 3): "b", (1, 3): "b", (0, 2): "b", (1, 2): "b"}
     ([400.0, 300.0, 200.0, 100.0], FIRST, "mean_ms",
      "No significant difference in mean latency: 50 ms with Least connections, 200 ms with Random."),
     ([None, None, 200.0, 100.0], {(2, 3): "b"}, "p99_ms",
-     "This load cannot be served with Random and Round robin. Least connections has the lowest p99 latency (100 ms), "
+     "This load cannot be sustained with Random and Round robin. Least connections has the lowest p99 latency (100 ms), "
      "significantly below all others; Power of two choices has the highest (200 ms)."),
-    ([None, None, None, 100.0], {}, "p99_ms", "Only Least connections can serve this load (p99 latency: 100 ms)."),
-    ([None, None, None, None], {}, "p99_ms", "No configuration can serve this load. Random has the lowest error rate, 50 %."),
+    ([None, None, None, 100.0], {}, "p99_ms", "Only Least connections can sustain this load (p99 latency: 100 ms)."),
+    ([None, None, None, None], {}, "p99_ms", "No configuration can sustain this load. Random has the lowest error rate, 50 %."),
 ])
 def test_who_answers_soonest_is_told_by_the_measure_that_is_shown(latencies, lower, measure, said):
     found, cells = compared(latencies, lower)

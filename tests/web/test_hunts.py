@@ -133,13 +133,13 @@ def test_every_page_of_a_hunt_answers_without_a_script(visitor, protocol, found)
 
 def test_a_consistency_model_can_be_hunted_for_and_stands_in_place_of_the_promises(visitor, protocol):
     text = visitor.get("/hunts/new/?scenario=duel").content.decode()
-    assert '<option value="linearizable">Every history satisfies the model: Linearizable.</option>' in text
+    assert '<option value="linearizable">Every history satisfies this consistency model: Linearizable.</option>' in text
     made = post(visitor, "/api/hunts/", {"scenario": "duel", "seeds": 5, "model": "linearizable"}).json()
     assert made["model"] == "linearizable"
     finish(Hunt.objects.get(pk=made["id"]))
     page = visitor.get(f"/hunts/{made['id']}/").content.decode()
     promises = page[page.index('id="promises"'):page.index('id="coverage"')]
-    assert promises.count("<tr>") == 2 and "Every history satisfies the model: Linearizable." in promises
+    assert promises.count("<tr>") == 2 and "Every history satisfies this consistency model: Linearizable." in promises
     assert post(visitor, "/api/hunts/", {"scenario": "duel", "model": "fast"}).json()["field"] == "model"
 
 

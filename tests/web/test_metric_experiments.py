@@ -115,7 +115,7 @@ def test_the_report_and_the_page_tell_of_metrics_and_of_no_load(visitor, begun):
 
 def test_sizing_is_refused_with_a_sentence(visitor):
     refused = post(visitor, "/api/experiments/", {"document": DOCUMENT, "kind": "sizing"})
-    assert (refused.status_code, refused.json()["field"]) == (400, "kind") and "does not serve a load" in refused.json()["error"]
+    assert (refused.status_code, refused.json()["field"]) == (400, "kind") and "has no request load" in refused.json()["error"]
 
 
 def test_too_many_events_are_refused(visitor):

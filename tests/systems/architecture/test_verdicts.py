@@ -39,7 +39,8 @@ def waits(ms):
 APP, CALL_DB = service("app", at_rate(1000), "db", threads=10, cores=4), {"do": "call", "part": "db"}
 GATEWAY = {"kind": "gateway", "target": "app"}
 OVERLOADS = {
-    "store behind threads": (in_a_row(clients(100), APP, store(66)), "db", "cores", "app", "app, whose threads are blocked on it"),
+    "store behind threads": (in_a_row(clients(100), APP, store(66)), "db", "cores", "app",
+                             "app, whose threads are blocked on downstream calls"),
     "store behind two pools": (in_a_row(clients(100), service("web", None, "app", threads=50), APP, store(66)), "db", "cores", "web",
                                "web"),
     "only the leader reads": (in_a_row(clients(100), APP, store(66, instances=3)), "db", "cores", "app", "db is saturated"),
@@ -195,7 +196,7 @@ def test_requests_that_hang_count_after_an_earlier_pause_that_was_longer():
 def test_a_few_users_in_a_closed_loop_who_all_hang_are_an_outage():
     users = {"kind": "clients", "arrivals": {"law": "closed", "clients": 5, "think_ms": 5}}
     found = summary(in_a_row(users, store(1000)), (30, "pause", "db-0"))
-    assert found["operations"]["ok"] > 10_000 and found["service"].startswith("Load not served: 5 of 5 users")
+    assert found["operations"]["ok"] > 10_000 and found["service"].startswith("Load not sustained: 5 of 5 users")
 
 
 @pytest.mark.parametrize("action", ["pause", "isolate"])
@@ -253,7 +254,7 @@ def test_a_busy_queue_does_not_hide_one_that_loses_everything():
     parts = [clients(50), {"kind": "service", "endpoints": [{"steps": steps}]}, queue(name="logs", target="sink"), service("sink"),
              queue(tries=1), BROKEN]
     dead = (found := summary({"parts": parts}, seconds=20))["queues"][1]["dead_letters"]
-    assert found["service"].startswith(f"Load not served: {dead} of {dead} messages in jobs")
+    assert found["service"].startswith(f"Load not sustained: {dead} of {dead} messages in jobs")
 
 
 def test_a_growing_backlog_comes_before_a_few_dead_letters():
@@ -287,7 +288,7 @@ def test_experiments_and_sizings_count_users_who_hang():
                       "actions": [{"at_ns": 15 * 10**9, "kind": "pause", "target": "db-0"}]})
     made, latencies = record(document, 1, 0, {})
     facts = cell.facts([made], latencies)
-    assert verdicts.served(facts, None).sentence.startswith("Load not served: 5 of 5 users")
+    assert verdicts.served(facts, None).sentence.startswith("Load not sustained: 5 of 5 users")
     assert not verdicts.meets(facts, document.objective) and cell.unanswered_share(made) == 1
 
 
