@@ -13,6 +13,7 @@ from simulator.runs.runs.reworded import reworded_sentences
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
 from tests.released.conftest import copies
+from tests.test_texts import SAME_IN_CHINESE
 from tests.test_vocabulary import dialect_in
 from tests.tools.messages import CATALOGUES
 
@@ -41,7 +42,7 @@ def own_texts(release) -> str:
 def test_stored_results_are_translated(release):
     cells = [cell for table, columns in COLUMNS.items() for row in release.rows(f"SELECT {columns} FROM {table}") for cell in row.values()]
     stored = {text for cell in cells if isinstance(cell, str) and cell.startswith(("{", "[")) for text in templates(json.loads(cell))}
-    stored = {text for text in stored if text not in own_texts(release)}
+    stored = {text for text in stored - SAME_IN_CHINESE if text not in own_texts(release)}
     assert stored
     with translation.override("zh-hans"):
         assert sorted(text for text in stored if not CHINESE.search(translation.gettext(text))) == []
