@@ -26,7 +26,7 @@ INSTANCES = [3] * 10 + [6, 4]
 def step(called: int | tuple[int, ...]) -> dict:
     """One step of an endpoint."""
     if isinstance(called, tuple):
-        return {"do": "together", "branches": [[step(one)] for one in called]}
+        return {"do": "together", "branches": [[step(callee)] for callee in called]}
     return {"do": "call", "part": f"service_{called}"}
 
 
@@ -63,7 +63,7 @@ def theirs(seconds: float) -> tuple[float, int, float]:
             yield env.timeout(draw.expovariate(1 / WORK_S))
         for called in TREE[service]:
             if isinstance(called, tuple):
-                yield env.all_of([env.process(call(one)) for one in called])
+                yield env.all_of([env.process(call(callee)) for callee in called])
             else:
                 yield env.process(call(called))
         calls.append((service, number, sent, began, env.now))

@@ -68,7 +68,7 @@ def large_run(page: Page) -> None:
 
 def opening(page: Page, scenario: str, known: bool) -> None:
     taken = [opened(page, scenario, None if known else seed) for seed in range(CLICKS // 2 + 1)][1:]
-    steps = ", ".join(f"{name} {statistics.median(one[name] for one in taken):.0f} ms" for name in taken[0])
+    steps = ", ".join(f"{name} {statistics.median(timing[name] for timing in taken):.0f} ms" for name in taken[0])
     print(f"{scenario}, {'known' if known else 'new'}, from pressing Run: {steps} (medians of {len(taken)})")
 
 

@@ -48,9 +48,9 @@ class Started:
 def processor_s(pid: int) -> float:
     """Seconds of a processor that a process, its descendants and those of them that have ended took so far."""
     ticks = 0
-    for one in family(pid):
+    for member in family(pid):
         with suppress(OSError):  # it ended meanwhile
-            ticks += sum(map(int, Path(f"/proc/{one}/stat").read_text().rpartition(")")[2].split()[11:15]))
+            ticks += sum(map(int, Path(f"/proc/{member}/stat").read_text().rpartition(")")[2].split()[11:15]))
     return ticks / os.sysconf("SC_CLK_TCK")
 
 

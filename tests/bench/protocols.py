@@ -25,7 +25,7 @@ def documents(times: int) -> dict[str, ScenarioDocument]:
     """What is simulated, `times` as long as it usually is, by name."""
     found = {name: builtin()[name].document() for name in SCENARIOS}
     found["raft without snapshots"] = {"format": "distviz-scenario/1", "system": "raft", "duration_s": 5, "config": LONG_LOG}
-    return {name: parse({**one, "duration_s": one["duration_s"] * times}) for name, one in found.items()}
+    return {name: parse({**document, "duration_s": document["duration_s"] * times}) for name, document in found.items()}
 
 
 def rate(document: ScenarioDocument, told: bool, asked: bool = True) -> tuple[float, int]:

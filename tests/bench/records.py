@@ -28,7 +28,7 @@ def main() -> None:
         began = time.process_time()
         summary = spend(document)
         spent_s = time.process_time() - began
-        read = next(one["value"] for one in summary["metrics"] if one["key"] == "read")
+        read = next(metric["value"] for metric in summary["metrics"] if metric["key"] == "read")
         assert read == RECORDS, f"{read:,} of {RECORDS:,} records were read"
         verdict = "holds" if spent_s < AT_MOST_S else "MISSED"
         print(f"{name:18} {spent_s:6.1f} CPU-s  {summary['events']:9,} events  (at most {AT_MOST_S:.0f} s: {verdict})")

@@ -103,9 +103,9 @@ def test_nothing_in_what_one_has_found_out_keeps_a_visitor_out(page):
             ("experiments", post(page, "/api/experiments/", scenario="calm", kind="sizing", seeds=3, duration_s=10, sizing=sizing)),
             ("hunts", post(page, "/api/hunts/", scenario="paxos-duel", seeds=20, config={"faulty": "accepts_below_promise"}))]
     found = []
-    for kind, one in made:
-        wait_until_done(page, f"/api/{kind}/{one['id']}/")
-        page.goto(f"/{kind}/{one['id']}/")
+    for kind, created in made:
+        wait_until_done(page, f"/api/{kind}/{created['id']}/")
+        page.goto(f"/{kind}/{created['id']}/")
         expect(page.get_by_role("heading", level=1)).to_be_visible()
         found += barriers(page)
     for path in ("/runs/", "/experiments/", "/hunts/"):

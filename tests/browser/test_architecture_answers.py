@@ -58,7 +58,7 @@ def test_a_drawing_says_what_load_it_carries(page):
     page.get_by_label("Seeds", exact=True).fill("4")
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
-    assert [one["largest_met"] for one in said["answer"]["loads"]] == [120, 180]
+    assert [load["largest_met"] for load in said["answer"]["loads"]] == [120, 180]
     expect(page.locator(".experiment-sentence")).to_contain_text(
         "The largest load that meets the objective is 180 requests/s or more with counter: Instances 2; "
         "with counter: Instances 1 it is 120 requests/s.")

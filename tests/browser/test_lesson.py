@@ -14,8 +14,8 @@ def others(page, kept):
     """Two more people, each with a browser of their own."""
     contexts = [kept.browser.new_context(**kept.options) for _ in range(2)]
     pages = [context.new_page() for context in contexts]
-    for one in pages:
-        one.set_default_timeout(PATIENCE_MS)
+    for student in pages:
+        student.set_default_timeout(PATIENCE_MS)
     yield pages
     for context in contexts:
         context.close()
@@ -52,18 +52,18 @@ def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
     page.get_by_role("button", name="Follow me").click()
     code = page.locator(".lesson-large").inner_text()
     page.get_by_role("dialog").get_by_role("button", name="Close").click()
-    for one in others:
-        one.goto("/follow/")
-        one.get_by_label("Code").fill(code.lower())
-        one.get_by_role("button", name="Follow").click()
-        expect(strip(one)).to_contain_text("You follow your teacher")
+    for student in others:
+        student.goto("/follow/")
+        student.get_by_label("Code").fill(code.lower())
+        student.get_by_role("button", name="Follow").click()
+        expect(strip(student)).to_contain_text("You follow your teacher")
     expect(strip(page)).to_contain_text("2 follow you")
 
     page.get_by_role("button", name="Go to the start").click()
     page.get_by_role("tab", name="Log", exact=True).click()
-    for one in others:
-        stands_at(one, "0.000")
-        expect(one.get_by_role("tab", name="Log", exact=True)).to_have_attribute("aria-selected", "true")
+    for student in others:
+        stands_at(student, "0.000")
+        expect(student.get_by_role("tab", name="Log", exact=True)).to_have_attribute("aria-selected", "true")
     page.get_by_role("tab", name="Topology").click()
 
     unlucky.context.set_offline(True)
@@ -88,10 +88,10 @@ def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
     page.wait_for_url(lambda url: "/runs/" in url and run not in url)
     page.reload()
     curious.get_by_role("button", name="Rejoin the teacher").click()
-    for one in others:
-        one.wait_for_url(f"**/runs/{run_id(page)}/**")
-        expect(strip(one)).to_contain_text("You follow your teacher")
+    for student in others:
+        student.wait_for_url(f"**/runs/{run_id(page)}/**")
+        expect(strip(student)).to_contain_text("You follow your teacher")
 
     page.get_by_role("button", name="End the lesson").click()
-    for one in others:
-        expect(strip(one)).to_contain_text("The lesson is over")
+    for student in others:
+        expect(strip(student)).to_contain_text("The lesson is over")

@@ -44,5 +44,5 @@ def test_an_option_that_may_be_empty_is_tried_empty_too(page):
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     raw, summarised = (cell["metrics"]["uplink_b_s"]["mean"] for cell in said["cells"])
-    assert [one["value"] for one in said["axes"][0]["values"]] == [None, 5] and raw > 2 * summarised
+    assert [value["value"] for value in said["axes"][0]["values"]] == [None, 5] and raw > 2 * summarised
     expect(page.get_by_role("grid").get_by_role("columnheader")).to_have_text(["none", "5"])

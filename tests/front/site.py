@@ -133,7 +133,7 @@ def serving() -> Iterator[Site]:
     with ThreadingHTTPServer(("127.0.0.1", 0), handler) as server, serve(converse, "127.0.0.1", 0, compression=None) as sockets:
         handler.site = site = Site(f"http://127.0.0.1:{server.server_port}")
         site.socket = f"ws://127.0.0.1:{sockets.socket.getsockname()[1]}/ws/"
-        threads = [threading.Thread(target=one.serve_forever, daemon=True) for one in (server, sockets)]
+        threads = [threading.Thread(target=listener.serve_forever, daemon=True) for listener in (server, sockets)]
         for thread in threads:
             thread.start()
         yield site

@@ -77,8 +77,8 @@ def load(page, site, *runs: Recorded, own: bool = True) -> None:
     site.answer("/segments/", lambda asked: Answer(b"".join(runs[int(asked.path.split("/")[-1])].payloads), "application/octet-stream"))
     key = runs[0].run["system"]
     system = system_of(key)
-    given = [{"run": one.run, "sizes": [len(payload) for payload in one.payloads], "title": title}
-             for title, one in zip("ABCD", runs, strict=False)]
+    given = [{"run": lane.run, "sizes": [len(payload) for payload in lane.payloads], "title": title}
+             for title, lane in zip("ABCD", runs, strict=False)]
     data = {"runs": given, "system": system, "adapter": ADAPTERS[system["kernel"]], "module": module_of(key) if own else None}
     page.evaluate(f"(text) => ({LOAD})(JSON.parse(text))", json.dumps(data))  # Playwright is slow to pass large objects
 

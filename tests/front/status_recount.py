@@ -82,14 +82,14 @@ class Reader:
         past = {name: [row for row in rows if row["at_ns"] <= t_ns] for name, rows in tables.items()
                 if name in ("joined", "health", "changes", "network", "balancer_changes")}
         if self.system == "load_balancer":
-            nodes = {one["id"]: one | {"role": role} for role in ("server", "balancer") for one in keyframe[f"{role}s"]}
+            nodes = {node["id"]: node | {"role": role} for role in ("server", "balancer") for node in keyframe[f"{role}s"]}
             for role, table in (("server", "changes"), ("balancer", "balancer_changes")):
                 for row in past[table]:
                     name = f"{role}-{row[role]}"
                     nodes[name] = {"id": name, "role": role, "state": row["state"]}
         else:
             listed = [*keyframe["nodes"], *(row["node"] for row in past["joined"])]
-            nodes = {one["id"]: one["fields"] | {"id": one["id"], "role": one["role"], "state": one["state"]} for one in listed}
+            nodes = {node["id"]: node["fields"] | {"id": node["id"], "role": node["role"], "state": node["state"]} for node in listed}
             for row in past["health"]:
                 nodes[row["node"]]["state"] = row["state"]
             for row in past["changes"]:
@@ -189,7 +189,8 @@ def calm(reader: Reader, now: State) -> bool:
 
     if reader.system == "federated_learning":
         last = now.of("server")[0]["curve"][-1:]
-        return all(one["round"] == 0 or (min(one["by_label"]) > 0.5 and one["answers"] == len(now.of("client"))) for one in last) and all(
+        return all(point["round"] == 0 or (min(point["by_label"]) > 0.5 and point["answers"] == len(now.of("client")))
+                   for point in last) and all(
             node["attack"] == "none" for node in now.of("client")) and now.of("server")[0]["phase"] != "spent"
     if reader.system == "map_reduce":
         return now.gauges.get("maps_done", 0) == 0 or now.of("client")[0]["outcome"] == "done"

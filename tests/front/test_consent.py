@@ -11,9 +11,9 @@ ASK = """async () => (await import("/static/distviz/lib/rest.js")).askSure("DELE
 def test_what_others_would_notice_is_done_only_if_the_person_says_yes(page, site, sure):
     asked, said = [], []
 
-    def answer(one):
-        asked.append(one.path)
-        return Answer("", status=204) if "confirm" in one.path else told({"error": "It has branches.", "field": "confirm"}, 409)
+    def answer(request):
+        asked.append(request.path)
+        return Answer("", status=204) if "confirm" in request.path else told({"error": "It has branches.", "field": "confirm"}, 409)
 
     def decide(dialog):
         said.append(dialog.message)

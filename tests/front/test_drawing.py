@@ -28,7 +28,7 @@ def sheet(page, site):
         scenario = {"key": key, "title": key, "text": "", "compare_url": "/compare/new/", "document": document, "nodes": nodes_of(document)}
         given = pages.data(system=system, scenario=scenario, document=document, **more)
         site.answer("/page.html", lambda _one: Answer(pages.html(panel, given)))
-        site.answer("/api/", lambda one: (posted.append(one.json()), told({"url": "/runs/x/"}, 201))[1])
+        site.answer("/api/", lambda request: (posted.append(request.json()), told({"url": "/runs/x/"}, 201))[1])
         site.answer("/runs/x/", lambda _one: Answer(pages.GONE))
         page.goto(f"{site}/page.html")
         expect(page.locator("[data-part]").first).to_be_visible()
@@ -78,7 +78,7 @@ def test_a_whole_architecture_is_drawn_from_an_empty_sheet(sheet):
     page.get_by_label("Name", exact=True).first.fill("Shop front")
     page.get_by_label("Instances", exact=True).fill("3")
     config = sent(page, posted)
-    parts = {one["name"]: one for one in config["parts"]}
+    parts = {component["name"]: component for component in config["parts"]}
     assert list(parts) == ["clients", "balancer", "shop_front", "service_2", "cache", "store"]
     assert parts["clients"]["asks"][0]["part"] == "balancer"
     assert parts["balancer"]["target"] == "shop_front" and parts["cache"]["target"] == "store"
@@ -156,7 +156,7 @@ def test_a_lane_of_a_comparison_sends_the_threat_that_followed_a_new_name(sheet)
     lane.get_by_label("Name", exact=True).first.fill("buyers")
     page.get_by_role("button", name="Start the comparison").click()
     page.wait_for_url("**/runs/x/")
-    first, second = (one["config"] for one in posted[0]["lanes"])
+    first, second = (lane["config"] for lane in posted[0]["lanes"])
     assert "threats" not in first and second["threats"]["stolen"]["thieves"] == "buyers"
 
 
@@ -178,7 +178,7 @@ def test_steps_are_nested_and_a_slip_is_named_wherever_it_is(sheet):
     alert = page.get_by_role("alert").filter(has_text="mailer, Instances: This must be at least 1.")
     alert.get_by_role("button", name="mailer").click()
     page.get_by_label("Instances", exact=True).fill("2")
-    mailer = next(one for one in sent(page, posted)["parts"] if one["name"] == "mailer")
+    mailer = next(component for component in sent(page, posted)["parts"] if component["name"] == "mailer")
     ((call,),) = mailer["endpoints"][0]["steps"][-1]["branches"]
     assert (call["part"], call["endpoint"], mailer["instances"]) == ("products", "write", 2)
 
@@ -191,9 +191,9 @@ def test_a_lane_of_a_comparison_is_drawn_otherwise_with_its_links(sheet):
     lane.locator('[data-part="mails"]').press("Delete")
     page.get_by_role("button", name="Start the comparison").click()
     page.wait_for_url("**/runs/x/")
-    first, second = ({one["target"] for one in lane["config"]["links"]} for lane in posted[0]["lanes"])
+    first, second = ({link["target"] for link in lane["config"]["links"]} for lane in posted[0]["lanes"])
     assert first - second == {"mails", "mailer"}
-    assert "mails" not in {one["name"] for one in posted[0]["lanes"][1]["config"]["parts"]}
+    assert "mails" not in {component["name"] for component in posted[0]["lanes"][1]["config"]["parts"]}
 
 
 SMALL = {
@@ -224,20 +224,20 @@ def edit(page, site):
 
 def named(drawing, name):
     """A part."""
-    return next(one for one in drawing["parts"] if one["name"] == name)
+    return next(component for component in drawing["parts"] if component["name"] == name)
 
 
 def test_a_removed_part_takes_along_what_led_to_it(edit):
     left = edit("remove", "store")
     assert [step["do"] for step in named(left, "shop")["endpoints"][0]["steps"]] == ["work", "saga"]
-    assert [one["part"] for one in named(left, "shop")["endpoints"][0]["steps"][1]["steps"]] == ["bank"]
+    assert [step["part"] for step in named(left, "shop")["endpoints"][0]["steps"][1]["steps"]] == ["bank"]
     assert left["links"] == SMALL["links"][1:] and left["actions"] == SMALL["actions"][1:]
     assert named(edit("remove", "shop"), "door")["target"] == ""
 
 
 def test_a_new_name_holds_wherever_a_part_or_an_endpoint_is_spoken_of(edit):
     now = edit("rename", "shop", "kiosk")
-    assert named(now, "door")["target"] == "kiosk" and {one["source"] for one in now["links"]} == {"kiosk"}
+    assert named(now, "door")["target"] == "kiosk" and {link["source"] for link in now["links"]} == {"kiosk"}
     assert now["actions"][1]["params"]["groups"] == "kiosk-0|bank-0"
     now = edit("renameEndpoint", "shop", 0, "order")
     assert named(now, "people")["asks"][0]["endpoint"] == "order" and named(now, "shop")["endpoints"][0]["name"] == "order"
@@ -247,7 +247,8 @@ def test_a_new_name_holds_wherever_a_part_or_an_endpoint_is_spoken_of(edit):
 
 def test_every_threat_follows_a_renamed_part_and_ends_with_a_removed_one(edit):
     def naming(name):
-        return {key: {field: name if value == "" else value for field, value in one.items()} for key, one in Threats().model_dump().items()}
+        return {key: {field: name if value == "" else value for field, value in threat.items()}
+                for key, threat in Threats().model_dump().items()}
 
     drawing = SMALL | {"threats": naming("store")}
     assert edit("rename", "store", "ledger", drawing=drawing)["threats"] == naming("ledger")
@@ -272,7 +273,7 @@ def test_a_connection_is_made_as_its_part_asks_and_goes_without_a_trace(edit):
     assert named(now, "bank")["endpoints"][0]["steps"] == [{"do": "call", "part": "store"}]
     assert edit("disconnect", "bank", "store", drawing=now) == SMALL
     assert named(edit("connect", "door", "bank"), "door")["target"] == "bank"
-    assert [one["part"] for one in named(edit("connect", "people", "bank"), "people")["asks"]] == ["door", "bank"]
+    assert [call["part"] for call in named(edit("connect", "people", "bank"), "people")["asks"]] == ["door", "bank"]
     assert edit("connect", "shop", "store") == SMALL
 
 

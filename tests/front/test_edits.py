@@ -31,9 +31,9 @@ def test_the_end_of_a_window_is_as_the_next_keyframe_has_it(page, site, system):
     document = parse({"format": "distviz-scenario/1", "system": system, "duration_s": 1, "config": RUNS[system]})
     segments = list(play.prepare(document).segments())
     for table, name in (("changes", "edit"), ("disk", "edits")):
-        assert any(name in row for one in segments for row in one.tables[table])
+        assert any(name in row for segment in segments for row in segment.tables[table])
     page.goto(f"{site}/tests/front/charts/blank.html")
-    for folded, keyframe in page.evaluate(FOLDED, [base64.b64encode(pack(one)).decode() for one in segments]):
+    for folded, keyframe in page.evaluate(FOLDED, [base64.b64encode(pack(segment)).decode() for segment in segments]):
         assert folded == keyframe
 
 

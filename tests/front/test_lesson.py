@@ -82,7 +82,7 @@ def test_the_end_offers_to_make_runs_and_their_branches_private_again(page, lead
     page.get_by_role("dialog").get_by_role("button", name="Close").click()
     for key in "nnnc":
         page.keyboard.press(key)
-    fake.until(lambda: [one for one in fake.heard if one["do"] == "lead" and one["shown"]["runs"] != [fake.first[0]["id"]]])
+    fake.until(lambda: [message for message in fake.heard if message["do"] == "lead" and message["shown"]["runs"] != [fake.first[0]["id"]]])
     expect(page.get_by_text("Crash server-0 at 2.00 s").first).to_be_visible()
     page.get_by_role("button", name="End the lesson").click()
     fake.asked_for(do="end", key="key")

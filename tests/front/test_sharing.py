@@ -20,11 +20,11 @@ def asked(page, site, stage):
     """Opens the stage of a private Run at 1.5 s; the changes that are asked for."""
     changes = []
 
-    def answer(one):
-        if one.method != "PATCH":
-            return stage._rest(one)
-        changes.append((one.path, one.json()))
-        return told({**stage.first[0], **one.json()})
+    def answer(request):
+        if request.method != "PATCH":
+            return stage._rest(request)
+        changes.append((request.path, request.json()))
+        return told({**stage.first[0], **request.json()})
 
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     stage.open(page, site, t_ns=1_500_000_000)
@@ -67,8 +67,8 @@ def test_where_only_this_computer_reaches_the_server_a_file_is_offered(page, sit
     stage.open(page, site, t_ns=0, loopback=True)
     asked = []
 
-    def answer(one):
-        asked.append(one.path.rpartition("/")[2])
+    def answer(request):
+        asked.append(request.path.rpartition("/")[2])
         if len(asked) == 1:
             return told({"error": "It has a log.", "field": "confirm"}, 409)
         return told({"error": "Too long.", "field": "run"}, 413)

@@ -26,12 +26,12 @@ def test_a_request_shows_its_calls_in_the_order_in_which_they_were_made_and_what
 def test_the_results_list_the_promises_that_apply_and_any_broken_one_and_without_a_list_all(page, site):
     fake = FakeCluster("architecture-hotel-search")
     (summary,) = (run["summary"] for run in fake.runs.values())
-    every = [one for one in fake.system["properties"] if not one["when"]]
-    held, broken, *_others = (one for one in every if one["always"])
+    every = [check for check in fake.system["properties"] if not check["when"]]
+    held, broken, *_others = (check for check in every if check["always"])
     breach = {"property": broken["key"], "at_ns": 1_000_000_000, "template": "It broke.", "values": {}}
     summary.pop("promises", None)
     for more, listed in (({}, every), ({"promises": [held["key"]], "breaches": [breach]}, [held, broken])):
         summary.update(more)
         fake.open(page, site)
         page.get_by_role("tab", name="Results").click()
-        expect(page.locator(".verdict .promise")).to_have_text([re.compile(re.escape(one["sentence"])) for one in listed])
+        expect(page.locator(".verdict .promise")).to_have_text([re.compile(re.escape(check["sentence"])) for check in listed])

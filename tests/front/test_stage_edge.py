@@ -99,7 +99,7 @@ def test_data_is_fresh_while_it_is_no_older_than_devices_and_summaries_make_it(a
 
 def test_every_device_of_a_batch_has_the_grade_of_the_nearest_one_that_is_known(ask):
     def grades(heard_s, devices, at_s):
-        return ask("systems/edge/ages.js", "gradesOf", [one * S for one in heard_s], devices, at_s * S, BOUNDS)
+        return ask("systems/edge/ages.js", "gradesOf", [second * S for second in heard_s], devices, at_s * S, BOUNDS)
     assert grades([100, 800, 950, 990], 4, 1000) == [1, 1, 1, 1, 0]
     assert grades([1, 1, 1, 1, 995, 996, 997, 998, 999], 201, 1000) == [113, 0, 0, 88, 0]
     assert grades([0], 1, 10) == [0, 0, 0, 0, 1], "its first reading is not due yet"
@@ -110,7 +110,7 @@ def test_a_batch_shows_as_many_broken_and_unconnected_devices_as_it_has(ask):
     runs = ask("systems/edge/devices.js", "runsOf", [90, 0, 0, 10, 0], {"connected": 80, "broken": 4, "installing": 6, "updated": 30})
     dots = [(run["grade"], run["hollow"], run["update"]) for run in runs for _ in range(run["count"])]
     assert len(dots) == 100 and sum(hollow for _, hollow, _ in dots) == 20
-    assert [sum(update == one for *_, update in dots) for one in ("broken", "installing", "updated")] == [4, 6, 26]
+    assert [sum(update == status for *_, update in dots) for status in ("broken", "installing", "updated")] == [4, 6, 26]
     assert [grade for grade, *_ in dots] == [3] * 10 + [0] * 90
 
 
@@ -126,9 +126,9 @@ def test_nothing_covers_anything_from_one_device_to_ten_thousand(page, ask):
     fleets = [(1, 1, 1), (3, 20, 1), (1, 60, 17), (20, 3, 167), (50, 4, 50), (2, 100, 500)]
     for fleet, (width, height) in itertools.product(fleets, (DESK, PHONE, SMALL_LANE)):
         plan = page.evaluate(PLACED, [*fleet, width, height])
-        boxes = [one for one in (plan["key"], plan["panel"], plan["cloud"], plan["region"], *plan["sites"], *plan["fields"]) if one]
+        boxes = [area for area in (plan["key"], plan["panel"], plan["cloud"], plan["region"], *plan["sites"], *plan["fields"]) if area]
         assert all(apart(a, b) for some in (boxes, plan["seats"]) for a, b in itertools.combinations(some, 2)), (fleet, width)
-        assert all(within(one, {"x": 0, "y": 0, "width": width, "height": height}) for one in boxes), (fleet, width)
+        assert all(within(area, {"x": 0, "y": 0, "width": width, "height": height}) for area in boxes), (fleet, width)
         assert all(within(seat, plan["fields"][-1]) for seat in plan["seats"]), (fleet, width)
 
 
@@ -171,7 +171,7 @@ def test_sentence_picture_and_screen_reader_follow_an_outage(page, stage, at_s, 
     expect(page.locator(".verdict-strip")).to_contain_text(said)
     expect(page.locator(".lane [aria-live]")).to_contain_text(said)
     found = written(page)
-    assert all(any(re.fullmatch(one, text) for text in found) for one in shown), found
+    assert all(any(re.fullmatch(pattern, text) for text in found) for pattern in shown), found
 
 
 @pytest.mark.quick_rows("line")

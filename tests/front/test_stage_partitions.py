@@ -29,22 +29,22 @@ def nodes(position=1, **state):
 
 
 def test_a_partition_is_told_by_its_leader_and_its_readers(ask):
-    (one,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes())
-    assert (one["leader"], one["mark"], one["end"], one["lag"]) == (0, 3, 4, 2)
-    assert one["readers"] == [{"id": "consumer-4", "number": 4, "at": 1}]
+    (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes())
+    assert (partition["leader"], partition["mark"], partition["end"], partition["lag"]) == (0, 3, 4, 2)
+    assert partition["readers"] == [{"id": "consumer-4", "number": 4, "at": 1}]
 
 
 def test_a_partition_that_nobody_leads_shows_the_longest_log_that_is_left(ask):
-    (one,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes(leader=None, isr=[]))
-    assert one["leader"] is None and one["end"] == 4
-    assert "nobody leads" in ask("systems/replicated_log/marks.js", "partitionText", one)
+    (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes(leader=None, isr=[]))
+    assert partition["leader"] is None and partition["end"] == 4
+    assert "nobody leads" in ask("systems/replicated_log/marks.js", "partitionWords", partition)
 
 
 def test_a_log_of_which_everything_was_old_is_empty_at_its_end(ask):
     there = nodes(position=3, replicas=[3, 0, 1], adding=[3], removing=[0, 1])
     there[1]["fields"]["logs"]["t0-0"] = []
-    (one,) = ask("systems/replicated_log/partitions.js", "partitionsOf", there)
-    assert (one["start"], one["end"], one["lag"]) == (3, 3, 0)
+    (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", there)
+    assert (partition["start"], partition["end"], partition["lag"]) == (3, 3, 0)
 
 
 def test_the_headline_shows_the_gauges_and_leaves_out_unknown_ones(ask):
@@ -56,8 +56,8 @@ def test_where_there_are_too_many_those_in_trouble_are_shown(ask):
     all_well = [{"name": f"t0-{nth}", "leader": 0, "isr": [0, 1], "replicas": [0, 1], "lag": nth} for nth in range(100)]
     all_well[7]["leader"] = None
     all_well[3]["isr"] = [0]
-    visible = ask("systems/replicated_log/layout.js", "visiblePartitions", all_well, 4)
-    assert [one["name"] for one in visible] == ["t0-3", "t0-7", "t0-98", "t0-99"]
+    assert [partition["name"]
+            for partition in ask("systems/replicated_log/layout.js", "chosen", all_well, 4)] == ["t0-3", "t0-7", "t0-98", "t0-99"]
 
 
 @pytest.mark.parametrize("size", [(1074, 645), (364, 505), (528, 590)])
@@ -92,7 +92,8 @@ def test_the_card_of_a_broker_names_its_partitions_and_after_a_crash_those_on_it
 
 
 def test_the_offset_where_a_row_begins_leaves_room_for_a_reader_that_is_behind(page, ask):
-    one = {"name": "t0-0", "leader": 0, "epoch": 0, "replicas": [0], "isr": [0], "elr": [], "start": 40, "end": 42, "mark": 42, "lag": 30,
+    partition = {"name": "t0-0", "leader": 0, "epoch": 0, "replicas": [0], "isr": [0], "elr": [], "start": 40, "end": 42, "mark": 42,
+                 "lag": 30,
            "batches": [{"base": 40, "records": 2, "epoch": 0, "kind": ""}], "readers": [{"number": 7, "at": 12}]}
     found = page.evaluate("""async (one) => {
       const { drawPartitions } = await import("/static/distviz/systems/replicated_log/marks.js");
@@ -103,7 +104,7 @@ def test_the_offset_where_a_row_begins_leaves_room_for_a_reader_that_is_behind(p
       const theme = { font: "sans-serif", hues: ["blue"] };
       drawPartitions(context, area, [one], { step: 10, left: 0 }, theme);
       return said;
-    }""", one)
+    }""", partition)
     assert found["7"][1] < found["… 40"][0]
 
 

@@ -42,7 +42,7 @@ def test_a_queue_is_a_dot_for_each_request_and_dots_never_shrink(drawn):
 @pytest.mark.parametrize(("changes", "word"), [
     ({"speed": 0.2}, "÷5"), ({"slow": 3}, "÷3"), ({"state": "down", "known_down": True}, "crashed")])
 def test_a_server_in_trouble_has_a_thick_edge_and_says_why(drawn, changes, word):
-    views = [{"server": SERVER | one, "queue": 0, "busy": 0, "scale": 1} for one in ({}, changes)]
+    views = [{"server": SERVER | override, "queue": 0, "busy": 0, "scale": 1} for override in ({}, changes)]
     calm, ill = (drawn("systems/load_balancer/marks/server", "drawServer", BOX, ["card", view]) for view in views)
     assert calm["widest"] <= 1 < 2 <= ill["widest"]
     assert word in ill["texts"] and word not in calm["texts"]
@@ -52,6 +52,6 @@ def test_a_server_in_trouble_has_a_thick_edge_and_says_why(drawn, changes, word)
 def test_a_node_in_doubt_or_down_has_a_thick_edge_and_says_so(drawn, changes, word):
     hues = {"names": [], "index": {}, "status": ["standing"], "committed": None}
     ills = {"down": ["down"]}.get(changes.get("state"), [])
-    views = [{"node": NODE | one, "ills": wrong, "hues": hues, "timers": 0} for one, wrong in (({}, []), (changes, ills))]
+    views = [{"node": NODE | override, "ills": wrong, "hues": hues, "timers": 0} for override, wrong in (({}, []), (changes, ills))]
     calm, ill = (drawn("marks/node", "drawNode", BOX, [view]) for view in views)
     assert calm["widest"] <= 1 < 2 <= ill["widest"] and word in ill["texts"]
