@@ -11,6 +11,7 @@ from tests.browser.page_api import entry, mark, post
 from tests.front.hands import point_on
 
 CLICKS = 20
+STEADY_LOAD = "Steady load: queueing at 60 % utilisation"
 
 BUSY = {
     "format": "distviz-scenario/1", "system": "load_balancer", "title": "Two thousand in flight", "seed": 1, "duration_s": 60,
@@ -23,10 +24,10 @@ BUSY = {
 def main() -> None:
     with product_page() as page:
         large_run(page)
-        for scenario in ("Paxos: duelling proposers cause a livelock", "Calm"):
+        for scenario in ("Paxos: duelling proposers cause a livelock", STEADY_LOAD):
             opening(page, scenario, known=True)
             opening(page, scenario, known=False)
-        branching(page, "Calm", 30, None)
+        branching(page, STEADY_LOAD, 30, None)
         branching(page, "Paxos: duelling proposers cause a livelock", 1, "acceptor-2")
         branching(page, "Raft: leader in a minority partition", 1, "server-2")
         for measure in (playing, scrubbing):

@@ -19,8 +19,8 @@ def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
     page.get_by_label("Title English", exact=True).fill("Seven servers, one cut off")
     page.get_by_label("Title 中文", exact=True).fill("七台服务器，一台被隔离")
     page.get_by_label("Servers", exact=True).fill("7")
-    page.get_by_label("Text of moment 1 English").fill("Seven of them, and one is alone.")
-    page.get_by_label("What to look for, a line each English").fill("Who leads at 3 s?\nWho answers the clients?")
+    page.get_by_label("Text of beat 1 English").fill("Seven of them, and one is alone.")
+    page.get_by_label("What to look for (one item per line) English").fill("Who leads at 3 s?\nWho answers the clients?")
     expect(page.locator("[data-sketch] .sketch-node")).to_have_count(10)  # two more than before
     page.get_by_text("4 changes").click()
     expect(page.locator(".changes").get_by_role("listitem")).to_contain_text([
@@ -37,8 +37,8 @@ def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
     page.goto("/admin/runs/scenario/?q=seven-servers")
     page.get_by_role("link", name="Seven servers, one cut off").click()
     page.get_by_role("link", name="Add to home page").click()
-    expect(page.get_by_label("Question, place 6 English")).to_have_value("Seven servers, one cut off")
-    page.get_by_label("Question, place 6 English").fill("Six against one: who leads?")
+    expect(page.get_by_label("Question, position 6 English")).to_have_value("Seven servers, one cut off")
+    page.get_by_label("Question, position 6 English").fill("Six against one: who leads?")
     page.get_by_role("button", name="Save", exact=True).click()
     expect(page.get_by_text("The home page has been updated.")).to_be_visible()
     page.get_by_role("link", name="View the home page").click()

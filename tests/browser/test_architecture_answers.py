@@ -60,7 +60,7 @@ def test_a_drawing_says_what_load_it_carries(page):
     said = result(page)
     assert [load["largest_met"] for load in said["answer"]["loads"]] == [120, 180]
     expect(page.locator(".experiment-sentence")).to_contain_text(
-        "The largest load that meets the objective is 180 requests/s or more with counter: Instances 2; "
+        "The highest load that meets the SLO is 180 requests/s or more with counter: Instances 2; "
         "with counter: Instances 1 it is 120 requests/s.")
 
 
@@ -70,12 +70,12 @@ def test_a_drawing_says_how_many_instances_it_takes_and_what_they_cost(page):
     page.get_by_role("button", name="Find the number of instances").click()
     said = result(page)
     assert [size["servers"] for size in said["answer"]["sizes"]] == [2]
-    expect(page.locator(".experiment-sentence")).to_contain_text("is 2, with 180 requests/s. The whole costs 2 an hour.")
+    expect(page.locator(".experiment-sentence")).to_contain_text("is 2, with 180 requests/s. The total cost is 2 per hour.")
 
 
 def test_the_largest_load_can_be_looked_for(page):
     asked(page, "sizing")
-    page.get_by_label("Search for").select_option(label="the largest: hungry › Arrivals › Rate")
+    page.get_by_label("Search for").select_option(label="maximum: hungry › Arrivals › Rate")
     for name, value in (("From", "100"), ("To", "107"), ("Maximum seeds", "5")):
         page.get_by_label(name, exact=True).fill(value)
     page.get_by_role("button", name="Find the maximum load").click()

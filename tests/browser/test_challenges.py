@@ -41,7 +41,7 @@ def test_a_challenge_is_solved_by_keyboard_handed_in_and_in_the_teachers_list(pa
     panel = page.get_by_role("region", name="Challenge")
     expect(panel).to_contain_text("0 of 1 met")
     panel.get_by_role("button", name="Hint 1 of 3").click()
-    expect(panel).to_contain_text("The picture shows which server leads.")
+    expect(panel).to_contain_text("The stage shows which server is the leader.")
     pause_at(page, 2)
     selected = page.get_by_role("complementary", name="Inspector").get_by_role("heading", level=2)
     while selected.inner_text() != "server-0":
@@ -52,12 +52,12 @@ def test_a_challenge_is_solved_by_keyboard_handed_in_and_in_the_teachers_list(pa
     page.reload()  # the panel is still there, and knows for whom it is played
     panel.get_by_label("Your name").fill("Ada Lovelace")
     panel.get_by_role("button", name="Submit").click()
-    expect(panel).to_contain_text("Handed in: Week 3")
+    expect(panel).to_contain_text("Submitted: Week 3")
 
     teacher.reload()
     row = teacher.get_by_role("row").filter(has=teacher.get_by_role("rowheader", name="Ada Lovelace"))
     expect(row).to_contain_text("solved")
-    expect(row).to_contain_text("faults: 1, tries: 1")
+    expect(row).to_contain_text("faults: 1, attempts: 1")
     row.get_by_role("link", name="run").click()
     expect(teacher).to_have_url(re.compile(solution))
     expect(teacher.get_by_role("region", name="Challenge")).to_contain_text("Solved!")

@@ -20,14 +20,14 @@ def drag(page, source, target):
     page.mouse.move((x + to_x) / 2, (y + to_y) / 2)
     page.mouse.move(to_x, to_y)
     page.mouse.up()
-    expect(page.get_by_role("status").filter(has_text=f"“{source}” now asks “{target}”.")).to_be_visible()
+    expect(page.get_by_role("status").filter(has_text=f"“{source}” now calls “{target}”.")).to_be_visible()
 
 
 def test_who_draws_six_parts_runs_them_and_kills_the_cache_reads_that_the_store_is_what_requests_wait_for(page):
     page.set_viewport_size({"width": 1440, "height": 1200})
     page.goto("/scenarios/architecture-shop-checkout/")
     page.get_by_role("button", name="New diagram").click()
-    for title in ("Load balancer", "Service", "Service", "Cache", "Store"):
+    for title in ("Load balancer", "Service", "Service", "Cache", "Database"):
         page.get_by_role("button", name=f"Add: {title}", exact=True).click()
     for source, target in pairwise(("clients", "balancer", "service", "service_2", "cache", "store")):
         drag(page, source, target)

@@ -37,7 +37,7 @@ def result(page: Page) -> dict:
 
 def test_four_strategies_are_compared_under_many_seeds_and_the_worst_cell_is_opened(page):
     page.goto("/")
-    page.get_by_role("link", name="Set up: One slow server", exact=True).click()
+    page.get_by_role("link", name="Configure: Round robin with one slow server", exact=True).click()
     page.get_by_role("button", name="Experiment…").click()
     choose(page, "Least connections", "Power of two choices", "Random", "Round robin")
     load = page.get_by_role("region", name="Arrivals › Rate")
@@ -59,7 +59,7 @@ def test_four_strategies_are_compared_under_many_seeds_and_the_worst_cell_is_ope
 
 def reads_off_the_band(page: Page, said: dict) -> None:
     """Each strategy has its interval in the chart; what nobody can serve is unstable for all, in the chart and in the API."""
-    chart = page.get_by_role("slider", name="p99 latency against Rate")
+    chart = page.get_by_role("slider", name="p99 latency vs Rate")
     chart.press("ArrowRight")
     spoken = chart.get_attribute("aria-valuetext").split("; ")
     assert spoken[0] == "30/s" and len(spoken) == 5 and all(re.search(r"\d ± \d[\d.]* m?s$", line) for line in spoken[1:]), spoken
@@ -146,7 +146,7 @@ def test_an_access_log_says_how_many_servers_it_needs_with_one_of_them_lost(page
     page.get_by_label("Duration", exact=True).fill("150")
     page.get_by_label("Latency threshold", exact=True).fill("3000")
     page.get_by_label("Maximum seeds", exact=True).fill("10")
-    expect(page.get_by_text("such that p99 stays below 3,000 ms with one server lost?")).to_be_visible()
+    expect(page.get_by_text("to keep p99 below 3,000 ms with one server down?")).to_be_visible()
     page.get_by_role("button", name="Find the number of servers").click()
     said = result(page)
     sizes = said["answer"]["sizes"]

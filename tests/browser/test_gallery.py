@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import find_server, run_id, run_scenario, seek, wait_until_done
 
+TITLE = "Steady load: queueing at 60 % utilisation"
 COLOURS = """canvas => {
     const { data } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
     return new Set(new Uint32Array(data.buffer)).size;
@@ -14,7 +15,7 @@ COLOURS = """canvas => {
 
 
 def test_a_stranger_runs_a_scenario_crashes_a_server_and_gets_a_branch(page):
-    parent = run_scenario(page, "Calm")
+    parent = run_scenario(page, TITLE)
     before = wait_until_done(page, f"/api/runs/{parent}/")
     page.keyboard.press("Home")
     pause = page.get_by_role("button", name="Pause", exact=True)
@@ -33,10 +34,10 @@ def test_a_stranger_runs_a_scenario_crashes_a_server_and_gets_a_branch(page):
 
 @pytest.mark.proof
 def test_back_from_a_run_leads_to_the_gallery_and_forward_to_the_run(page):
-    run = run_scenario(page, "Calm")
+    run = run_scenario(page, TITLE)
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     page.go_back()
-    expect(page.get_by_role("button", name="Run: Calm", exact=True)).to_be_visible()
+    expect(page.get_by_role("button", name=f"Run: {TITLE}", exact=True)).to_be_visible()
     expect(page.locator(".player")).to_be_visible()  # the scripts of the page run
     assert page.url == f"{page.stack.url}/"
     page.go_forward()
@@ -52,7 +53,7 @@ def test_the_stage_looks_alike_whichever_way_it_was_opened(page, scheme):
         getComputedStyle(document.body).backgroundColor, getComputedStyle(document.querySelector(".transport")).height,
         ...[...document.querySelectorAll("link[rel=stylesheet]")].map((link) => link.getAttribute("href"))]"""
     page.emulate_media(color_scheme=scheme)
-    run_scenario(page, "Calm")
+    run_scenario(page, TITLE)
     expect(page.get_by_role("slider", name="Time")).to_be_visible()
     in_place = page.evaluate(look)
     page.goto(re.sub(r"\?.*", "", page.url))

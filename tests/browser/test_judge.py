@@ -49,20 +49,20 @@ def reached_by_tab(page, target, most=60):
 def test_a_file_is_dropped_its_verdicts_are_read_and_the_smallest_part_is_shown_in_the_history(page):
     page.goto("/judge/")
     page.evaluate(DROP, [page.locator(".drop").element_handle(), "history.edn", STALE])
-    expect(page.get_by_role("status").filter(has_text="4 operations of 2 clients.")).to_be_visible()
+    expect(page.get_by_role("status").filter(has_text="Operations: 4. Clients: 2.")).to_be_visible()
     assert [one.split("\n")[0] for one in page.get_by_role("region", name="Verdict for each consistency model").get_by_role("rowheader").all_inner_texts()] == MODELS
-    expect(row_of(page, "Linearizable")).to_contain_text("broken")
+    expect(row_of(page, "Linearizable")).to_contain_text("violated")
     expect(row_of(page, "Sequentially")).to_contain_text("holds")
     expect(page.get_by_role("listitem").filter(has_text="Stale reads")).to_contain_text("1")
     expect(page.get_by_role("listitem").filter(has_text="Lost writes")).to_contain_text("0")
 
-    button = row_of(page, "Linearizable").get_by_role("button", name="Linearizable: Smallest part (3)")
+    button = row_of(page, "Linearizable").get_by_role("button", name="Linearizable: Counterexample (3)")
     button.click()
     expect(button).to_have_attribute("aria-pressed", "true")
     part = page.locator(".verdict-part")
-    expect(part.get_by_role("heading")).to_have_text("Linearizable: the smallest part that cannot be explained")
-    assert part.get_by_role("listitem").all_inner_texts() == ["process 0: write x 1, ok, begun at 0.00000 s", "process 0: write x 2, ok, begun at 0.00200 s",
-                                                              "process 1: read x, got 1, begun at 0.00400 s"]
+    expect(part.get_by_role("heading")).to_have_text("Linearizable: minimal counterexample")
+    assert part.get_by_role("listitem").all_inner_texts() == ["process 0: write x 1, ok, invoked at 0.00000 s", "process 0: write x 2, ok, invoked at 0.00200 s",
+                                                              "process 1: read x, returned 1, invoked at 0.00400 s"]
     part.get_by_role("button", name="process 1: read x").click()
     expect(page.locator(".history-rows tr.chosen")).to_contain_text("0.00400 s")
     part.get_by_role("button", name="Close").click()
@@ -78,7 +78,7 @@ def test_the_keys_alone_lead_from_the_file_to_the_witness(page):
     reached_by_tab(page, choose)
     choose.set_input_files(file_of(STALE))
     expect(row_of(page, "Linearizable")).to_be_visible()
-    reached_by_tab(page, page.get_by_role("button", name="Linearizable: Smallest part (3)"))
+    reached_by_tab(page, page.get_by_role("button", name="Linearizable: Counterexample (3)"))
     page.keyboard.press("Enter")
     reached_by_tab(page, page.locator(".verdict-part").get_by_role("button", name="process 0: write x 2"))
     page.keyboard.press("Enter")
@@ -97,10 +97,10 @@ def test_a_file_that_is_no_history_gets_one_sentence_with_the_line_and_the_next_
     other.get_by_label("Choose a file").set_input_files(file_of(STALE.replace(":process 1 :time 5000000", ":time 5000000")))
     expect(other.get_by_role("alert")).to_have_text("Line 6: process is missing.")
     other.get_by_label("Choose another file").set_input_files(file_of("GIF89a", "picture.gif"))
-    expect(other.get_by_role("alert")).to_have_text("Line 1: this is neither JSON nor EDN (column 1).")
+    expect(other.get_by_role("alert")).to_have_text("Line 1: not valid JSON or EDN (column 1).")
     other.get_by_label("Choose another file").set_input_files(file_of(STALE, "better.edn"))
     expect(other.get_by_role("alert")).to_have_count(0)
-    expect(row_of(other, "Linearizable")).to_contain_text("broken")
+    expect(row_of(other, "Linearizable")).to_contain_text("violated")
 
 
 @pytest.mark.proof
@@ -112,22 +112,22 @@ def test_the_history_of_a_run_is_judged_by_a_button_and_its_stale_read_is_read_i
     expect(judge).to_be_enabled()
     judge.focus()
     page.keyboard.press("Enter")
-    expect(row_of(page, "Linearizable")).to_contain_text("broken")
+    expect(row_of(page, "Linearizable")).to_contain_text("violated")
     page.get_by_role("button", name="Show Stale reads").press("Enter")
     lines = page.locator(".verdict-part").get_by_role("listitem")
     expect(lines).not_to_have_count(0)
-    expect(lines.first).to_contain_text(re.compile(r"client-\d: read .*, got .*, begun at "))
+    expect(lines.first).to_contain_text(re.compile(r"client-\d: read .*, returned .*, invoked at "))
 
 
 @pytest.mark.proof
 def test_what_a_file_does_not_say_is_said_on_the_page(page):
     page.goto("/judge/")
     page.get_by_label("Choose a file").set_input_files(file_of("0 :invoke :read nil\n0 :ok :read 0\n", "history.txt"))
-    expect(page.get_by_role("status").filter(has_text="The register must have held 0 at the start: no other value fits.")).to_be_visible()
+    expect(page.get_by_role("status").filter(has_text="The register's initial value is inferred to be 0: no other value fits.")).to_be_visible()
     expect(row_of(page, "Linearizable")).to_contain_text("holds")
     page.get_by_label("Initial value").fill("1")
     page.get_by_label("Initial value").press("Enter")
-    expect(row_of(page, "Linearizable")).to_contain_text("broken")
+    expect(row_of(page, "Linearizable")).to_contain_text("violated")
     queue = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n0 :invoke :dequeue nil\n0 :ok :dequeue 2\n"
     page.get_by_label("Choose another file").set_input_files(file_of(queue, "history.txt"))
     expect(row_of(page, "Linearizable")).to_contain_text("1 was enqueued first and never dequeued, but 2 was.")

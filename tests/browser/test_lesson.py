@@ -55,9 +55,9 @@ def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
     for student in others:
         student.goto("/follow/")
         student.get_by_label("Code").fill(code.lower())
-        student.get_by_role("button", name="Follow").click()
-        expect(strip(student)).to_contain_text("You follow your teacher")
-    expect(strip(page)).to_contain_text("2 follow you")
+        student.get_by_role("button", name="Join").click()
+        expect(strip(student)).to_contain_text("You are following your teacher")
+    expect(strip(page)).to_contain_text("2 followers")
 
     page.get_by_role("button", name="Go to the start").click()
     page.get_by_role("tab", name="Log", exact=True).click()
@@ -67,7 +67,7 @@ def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
     page.get_by_role("tab", name="Topology").click()
 
     unlucky.context.set_offline(True)
-    expect(strip(unlucky)).to_contain_text("No connection")
+    expect(strip(unlucky)).to_contain_text("Connection lost")
     seek(page, 2.2)
     now = page.get_by_role("slider", name="Time").get_attribute("aria-valuenow")
     stands_at(curious, now)
@@ -75,13 +75,13 @@ def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
 
     crash_a_server(curious)
     curious.wait_for_url(lambda url: "/runs/" in url and run not in url)
-    expect(strip(curious)).to_contain_text("You are on your own")
+    expect(strip(curious)).to_contain_text("You are exploring on your own")
     assert run_id(page) == run
     stands_at(page, now)
 
     unlucky.context.set_offline(False)
-    expect(strip(unlucky)).to_contain_text("You follow your teacher")
-    expect(unlucky.get_by_text(re.compile("You are back with your teacher"))).to_be_visible()
+    expect(strip(unlucky)).to_contain_text("You are following your teacher")
+    expect(unlucky.get_by_text(re.compile("Reconnected to your teacher"))).to_be_visible()
     stands_at(unlucky, now)
 
     crash_a_server(page)
@@ -90,8 +90,8 @@ def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
     curious.get_by_role("button", name="Rejoin the teacher").click()
     for student in others:
         student.wait_for_url(f"**/runs/{run_id(page)}/**")
-        expect(strip(student)).to_contain_text("You follow your teacher")
+        expect(strip(student)).to_contain_text("You are following your teacher")
 
     page.get_by_role("button", name="End the lesson").click()
     for student in others:
-        expect(strip(student)).to_contain_text("The lesson is over")
+        expect(strip(student)).to_contain_text("The lesson has ended")

@@ -46,7 +46,7 @@ def test_the_pages_of_a_log_are_no_wider_than_a_phone(page, tmp_path):
     page.goto("/recordings/")
     page.locator("#file").set_input_files(tmp_path / "ingress.log")
     page.get_by_label("Current number of servers").fill("15")
-    name = page.get_by_role("rowheader", name="Replay")
+    name = page.get_by_role("rowheader", name="Replay", exact=True)
     expect(name).to_be_visible()
     assert name.evaluate("(cell) => cell.scrollWidth <= cell.offsetWidth"), "it does not lie over the number beside it"
     page.get_by_text("Requests by endpoint").click()
@@ -66,7 +66,7 @@ def test_an_ingress_log_becomes_a_sizing_with_calibration_and_objective(page, tm
     hand.done += 2  # the button, and the file
     expect(page.get_by_label("Format", exact=True)).to_have_value("ingress_nginx")
     hand.type("Current number of servers", "15")
-    expect(page.get_by_text("The model can be trusted.").or_(page.get_by_text("Trust the order of strategies"))).to_be_visible()
+    expect(page.get_by_text("The model is reliable.").or_(page.get_by_text("The ranking of strategies is more reliable"))).to_be_visible()
     hand.click("button", "Import")
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
     hand.click("link", "How many servers are needed?")

@@ -17,7 +17,7 @@ def pause_at(page: Page, at_s: float) -> None:
     if pause.is_visible():
         pause.click()
     seek(page, at_s)
-    expect(page.locator("caption").filter(has_text="Nodes of").first).to_be_attached()
+    expect(page.locator("caption").filter(has_text="Nodes at").first).to_be_attached()
 
 
 def branched(page: Page, before: str) -> str:
@@ -54,7 +54,7 @@ def test_paxos_is_crashed_cut_and_healed_and_its_link_gives_the_same_digest(page
     patch(page, f"/api/runs/{healed}/", visibility="unlisted")
     page.context.grant_permissions(["clipboard-read", "clipboard-write"], origin=stack.url)
     page.get_by_role("slider", name="Time").press("y")
-    expect(page.locator(".toast").filter(has_text="clipboard")).to_be_visible()
+    expect(page.locator(".toast").filter(has_text="has been copied")).to_be_visible()
     link = page.evaluate("() => navigator.clipboard.readText()")
     opens_elsewhere(browser, stack, link, run)
 
@@ -86,8 +86,8 @@ def test_a_crash_after_all_voted_yes_shows_who_is_in_doubt_since_when_and_who_wa
     before = run_id(page)
     pause_at(page, 0.5)
     page.mouse.click(*point_on(page, "coordinator-1"), button="right")
-    page.get_by_role("menuitem", name=re.compile("^Crash at a point")).click()
-    page.get_by_role("combobox", name="Point").select_option("all_voted_yes")
+    page.get_by_role("menuitem", name=re.compile("^Set a crash point")).click()
+    page.get_by_role("combobox", name="Crash point").select_option("all_voted_yes")
     page.get_by_role("button", name="Apply").click()
     branched(page, before)
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
@@ -98,7 +98,7 @@ def test_a_crash_after_all_voted_yes_shows_who_is_in_doubt_since_when_and_who_wa
     expect(inspector.get_by_role("button", name=re.compile("^coordinator-1.*crashed$"))).to_be_visible()
     doubtful = inspector.get_by_role("row", name=re.compile(r"^In doubt [1-9]"))
     expect(doubtful).to_be_visible()
-    expect(inspector.get_by_role("row", name=re.compile("^Oldest doubt "))).not_to_contain_text("–")
+    expect(inspector.get_by_role("row", name=re.compile("^Oldest in-doubt age "))).not_to_contain_text("–")
     expect(inspector.get_by_role("row", name=re.compile("^Waiting for locks [1-9]"))).to_be_visible()
     participant = inspector.get_by_role("button", name=re.compile(r"^participant-\d.*in doubt .* \d\.\d+ s"))
     participant.first.click()
@@ -113,12 +113,12 @@ def test_a_crash_after_all_voted_yes_shows_who_is_in_doubt_since_when_and_who_wa
 def test_the_flag_of_a_broken_promise_leads_to_the_moment_and_says_why(page):
     run_scenario(page, "Paxos: disk loss violates agreement")
     pause_at(page, 0.2)
-    page.get_by_role("link", name=re.compile("^Broken at 2.300 s")).click()
+    page.get_by_role("link", name=re.compile("^Violated at 2.300 s")).click()
     expect(page.locator(".transport-now")).to_have_text("2.300 s")
     why = page.get_by_role("region", name="Why?")
     steps = why.get_by_role("listitem")
-    expect(steps.filter(has_text="restarts without its disk")).not_to_have_count(0)
+    expect(steps.filter(has_text="restarts with an empty disk")).not_to_have_count(0)
     assert 2 <= steps.count() <= 20
     expect(why).to_contain_text("Vector clock")
-    steps.filter(has_text="restarts without its disk").first.get_by_role("button").click()
+    steps.filter(has_text="restarts with an empty disk").first.get_by_role("button").click()
     expect(page.locator(".transport-now")).to_have_text("1.500 s")

@@ -38,7 +38,7 @@ def test_a_rack_is_lost_by_hand_and_its_blocks_come_back(page):
     expect(page.get_by_role("heading", name="Rack 1", exact=True)).to_be_visible()
     page.mouse.click(*rack, button="right")
     page.get_by_role("menuitem", name="Fail a rack").click()
-    expect(page.locator(".toast")).to_contain_text("rack 1 is lost; data nodes crashed: 4")
+    expect(page.locator(".toast")).to_contain_text("rack 1 failed; DataNodes crashed: 4")
     expect(page).not_to_have_url(re.compile(parent))
     page.get_by_role("button", name="Pause", exact=True).click()  # it plays on, so that what follows is seen
     wait_until_done(page, f"/api/runs/{run_id(page)}/")

@@ -12,7 +12,8 @@ from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
 from tests.conftest import PATIENCE_MS
 
 SCENARIO, BROKEN_S = "Raft: figure 8 without the commit rule", 4.12
-ACTING = re.compile("^(Act on|Heal|Compare|Undo|Share|Cancel|To the parent|Cut the network|Crash|Try it|Break)")
+ACTING = re.compile(
+    "^(Actions|Group actions|Heal|Compare|Undo|Share|Cancel|Go to the parent|Draw a network partition|Partition|Crash|Inject)")
 NOBODY = "00000000-0000-4000-8000-000000000000"
 
 
@@ -48,12 +49,12 @@ def elsewhere(tmp_path):
 
 def leads_through_the_run(stage) -> None:
     """Scrub, step, ask why and look at another view, on a page or in a frame that only shows."""
-    expect(stage.locator("caption").filter(has_text="Nodes of").first).to_be_attached()
+    expect(stage.locator("caption").filter(has_text="Nodes at").first).to_be_attached()
     assert [name for name in stage.get_by_role("button").all_inner_texts() if ACTING.match(name)] == []
     expect(stage.locator(".transport-now")).to_have_text(f"{BROKEN_S:.3f} s")
     stage.get_by_role("button", name="Why?", exact=True).first.click()
     expect(stage.get_by_role("heading", name="Why?")).to_be_visible()
-    expect(stage.locator(".why-step.rule")).to_contain_text("The rule was broken")
+    expect(stage.locator(".why-step.rule")).to_contain_text("violated the rule at")
     stage.get_by_role("tab", name="Space-time").click()
     expect(stage.get_by_role("button", name="server-4, Server")).to_be_visible()
 
@@ -67,7 +68,7 @@ def test_a_run_plays_from_a_file_with_the_network_off(page, quiet, tmp_path):
         page.get_by_role("button", name="Save as a single HTML file").click()
     file = tmp_path / download.value.suggested_filename
     download.value.save_as(file)
-    assert file.name.startswith("distviz-raft-figure-8-without-the-rule-engine-")
+    assert file.name.startswith("distviz-raft-figure-8-without-the-commit-rule-engine-")
 
     alone = quiet(offline=True)
     alone.goto(f"{file.as_uri()}#t={BROKEN_S}")

@@ -22,7 +22,7 @@ def test_cut_the_network_see_the_stale_read_click_the_flag_and_read_the_witness(
     pause_at(page, 2.0)
     assert not [flag for flag in page.request.get(f"/api/runs/{before}/").json()["summary"]["flags"] if flag["at_ns"] < CUT_NS]
     network = page.get_by_role("slider", name="Network")
-    expect(network).to_have_attribute("aria-valuetext", "whole")
+    expect(network).to_have_attribute("aria-valuetext", "healthy")
     network.press("ArrowRight")
     run = wait_until_done(page, f"/api/runs/{branched(page, before)}/")
     assert [action["params"]["groups"] for action in run["journal"]] == [
@@ -40,7 +40,7 @@ def test_cut_the_network_see_the_stale_read_click_the_flag_and_read_the_witness(
     assert lines.count() in (2, 3)
     read, newer = lines.last.inner_text(), lines.nth(lines.count() - 2).inner_text()
     value = re.search(r"write (\w+) (\S+), ok", newer)
-    assert re.search(rf": read {value[1]}, got ", read) and value[2] not in read
+    assert re.search(rf": read {value[1]}, returned ", read) and value[2] not in read
     expect(page.get_by_role("complementary", name="Inspector").get_by_role("heading", level=2)).to_have_text(re.compile(r"^Operation \d+$"))
 
 
@@ -58,7 +58,7 @@ def test_a_flag_is_a_link_that_opens_the_witness_and_arrows_lead_from_one_to_the
     page.keyboard.press("Enter")
     expect(page.locator(".transport-now")).to_have_text(f"{first['at_ns'] / 1e9:.2f} s")
     page.get_by_role("button", name="Check this history").click()
-    expect(page.get_by_role("row").filter(has=page.get_by_role("rowheader", name=re.compile("^Linearizable")))).to_contain_text("broken")
+    expect(page.get_by_role("row").filter(has=page.get_by_role("rowheader", name=re.compile("^Linearizable")))).to_contain_text("violated")
     expect(page.get_by_role("row").filter(has=page.get_by_role("rowheader", name=re.compile("^Converged")))).to_contain_text("holds")
 
 

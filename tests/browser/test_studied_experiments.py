@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.test_experiments import result
 
 pytestmark = pytest.mark.proof
-OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served|objective|requests", re.IGNORECASE)
+OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served|objective|\bSLO\b|requests", re.IGNORECASE)
 
 
 def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opened(page):
@@ -19,12 +19,12 @@ def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opene
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     sentence = page.locator(".experiment-sentence")
-    expect(sentence).to_contain_text("Time of the job (with Slow workers = 0): best with Start backup copies = yes")
+    expect(sentence).to_contain_text("Job duration (with Slow workers = 0): best with Enable speculative execution = yes")
     expect(page.locator(".experiment-line")).to_have_count(2)
     page.get_by_role("combobox", name="Slow workers").select_option(label="0")
-    expect(page.get_by_role("region", name="Numbers").get_by_role("row").filter(has_text="yes")).to_contain_text("★")
-    expect(page.get_by_role("region", name="Paired differences").get_by_role("cell").first).to_contain_text("worse, significant")
-    page.get_by_label("Measure").select_option(label="Data shuffled")
+    expect(page.get_by_role("region", name="Results", exact=True).get_by_role("row").filter(has_text="yes")).to_contain_text("★")
+    expect(page.get_by_role("region", name="Paired differences").get_by_role("cell").first).to_contain_text("significantly worse")
+    page.get_by_label("Metric").select_option(label="Data shuffled")
     expect(sentence).to_have_text(said["answer"]["sentences"]["copied_mb"])
     page.get_by_role("grid").get_by_role("button").last.click()
     page.get_by_text("Results by seed").click()

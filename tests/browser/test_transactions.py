@@ -9,11 +9,11 @@ def test_write_skew_is_named_drawn_told_and_shown_in_time(page):
     page.goto("/judge/")
     page.get_by_role("button", name="Show a transaction example").click()
     region = page.get_by_role("region", name="Transaction isolation")
-    expect(region.get_by_role("heading", level=2)).to_have_text("Repeatable read is broken: write skew")
+    expect(region.get_by_role("heading", level=2)).to_have_text("Repeatable read is violated: write skew")
     levels = region.get_by_role("list", name="Isolation levels, weakest first").get_by_role("listitem")
-    assert [level.split(": ")[1] for level in levels.all_text_contents()] == ["holds", "holds", "broken", "holds", "broken", "broken"]
+    assert [level.split(": ")[1] for level in levels.all_text_contents()] == ["holds", "holds", "violated", "holds", "violated", "violated"]
     anomaly = region.get_by_role("article")
-    expect(anomaly.get_by_role("img", name="Which must come after which: T1 → T2 → T1")).to_be_visible()
+    expect(anomaly.get_by_role("img", name="Dependency order: T1 → T2 → T1")).to_be_visible()
     steps = anomaly.get_by_role("listitem").all_text_contents()
     assert steps == ['T1 read "on call" from bob and did not see "at home", which T2 wrote.',
                      'T2 read "on call" from ada and did not see "at home", which T1 wrote.']

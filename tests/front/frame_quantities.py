@@ -12,13 +12,13 @@ COUNTERS = {
 HEADLINES = {
     "consumer lag": "lag", "offline partitions": "offline", "under-replicated": "under_replicated", "lost": "lost",
     "being replicated": "replicating", "divergent keys": "divergent", "mean age": "age", "connected": "connected",
-    "dropped": "dropped", "readings dropped": "dropped", "sent": "traffic", "privacy spent": "epsilon", "maps": "maps_done",
-    "reducers": "reduces_done", "caught up": "lag_gone_in", "backup copies": "copies",
+    "dropped": "dropped", "readings dropped": "dropped", "sent": "traffic", "privacy budget used": "epsilon", "maps": "maps_done",
+    "reducers": "reduces_done", "caught up": "lag_gone_in", "speculative attempts": "copies",
 }
 SENTENCES = {
-    "in_flight": [rf"messages in flight ({NUMBER})"],
-    "in_progress": [rf"operations waiting ({NUMBER})"],
-    "queued": [rf"in the system, ({NUMBER}) waiting", rf"a second, ({NUMBER}) queued", rf"with ({NUMBER}) requests queued(?! there)",
+    "in_flight": [rf"Messages in flight: ({NUMBER})"],
+    "in_progress": [rf"Pending operations: ({NUMBER})"],
+    "queued": [rf"in the system, ({NUMBER}) queued", rf"requests/s, ({NUMBER}) queued", rf"with ({NUMBER}) requests queued(?! there)",
                rf"(?:: |; )({NUMBER}) requests? (?:is|are) queued(?! at)"],
     "in_system": [rf"({NUMBER}) in the system"],
     "oldest": [rf"(?:at most|up to|newest reading is) ({NUMBER} (?:s|min|h)) old"],
@@ -89,7 +89,7 @@ def _replicated_log(lane):
     texts = [at["text"] for at in lane["canvas"]]
     rows = [text for text in texts if re.fullmatch(r"t\d+-\d+", text)]
     names = [at for at in lane["canvas"] if at["text"] in rows]
-    if "consumer lag" in lane["headline"] and names and not any("more partitions" in text for text in texts):
+    if "consumer lag" in lane["headline"] and names and not any("Partitions not shown" in text for text in texts):
         left = min(at["x"] for at in names)
         lines = [[other for other in lane["canvas"] if abs(other["y"] - at["y"]) < 3] for at in names if at["x"] == left]
         yield "lag", "sum of the rows", sum(int(value_of(max(line, key=lambda at: at["x"])["text"])) for line in lines)

@@ -44,7 +44,7 @@ export async function paused(t_ns, spoken) {
   desk.seek(t_ns);
   await nextFrame();
   const now = () => textOf(document.querySelector(".transport-now"));
-  const followed = () => all(".lane").every((lane) => textOf(lane.querySelector(".visually-hidden caption")).endsWith(` at ${now()}`));
+  const followed = () => all(".lane").every((lane) => `${textOf(lane.querySelector(".visually-hidden caption"))}:`.includes(` at ${now()}:`));
   const waits = spoken && (now() !== time || !old); // the same printed time cannot tell a new text from the old one
   await until(() => !waits || followed());
   return read(waits && !old.includes(` at ${now()}`));
@@ -66,7 +66,7 @@ function read(spoken) {
   const pairs = (list, name, value) => Object.fromEntries(list.map((item) => [textOf(item.querySelector(name)), textOf(item.querySelector(value))]));
   const lanes = all(".lane").map((lane, index) => ({
     inspector: column(".inspector table.facts tbody tr", index),
-    listed: pairs(all("li", all(".inspector section").filter((section) => /^(Servers|Nodes)/.test(textOf(section.querySelector("h3"))))[index] ?? lane), "span", "b"),
+    listed: pairs(all("li", all(".inspector section").filter((section) => /^(Servers|Notable servers|Nodes)/.test(textOf(section.querySelector("h3"))))[index] ?? lane), "span", "b"),
     headline: pairs(all(".lane-headline > div", lane), "dt", "dd"),
     transport: { [textOf(document.querySelector(".transport-key span"))]: textOf(all(".transport-key b")[index]) },
     legends: Object.fromEntries(all(".chart").map((chart) => [textOf(chart.querySelector(".chart-title")), textOf(all(".chart-legend b", chart)[index])])),

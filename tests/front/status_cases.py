@@ -63,7 +63,7 @@ CASES = {
     "database behind threads": (
         diagram(20, 100, [service("app", work(1), CALL_DB, threads=10, cores=4), DB | {"cores": 1, "read": work(15)["time"]}]),
         18, "failed",
-        rf"Overload: db is saturated; {N} requests are queued at app, whose threads wait for it\."),
+        rf"Overload: db is saturated; {N} requests are queued at app, whose threads are blocked on it\."),
     "slow worker": (
         diagram(20, 50, [JOBS, service("worker", work(40))]), 18, "failed",
         rf"Overload: worker is saturated; {N} messages are queued at jobs\."),
@@ -80,7 +80,7 @@ CASES = {
         rf"Degraded: {N} of {N} requests failed in the last 1 s; calls fail at app\."),
     "lost requests": (
         diagram(20, 50, [service("app", work(1))], (1, "lose", "users-0->app-0", {"share": 0.3})), 18, "failed",
-        rf"Growing backlog: {N} requests to app hang; 1 link is slow or lossy\."),
+        rf"Growing backlog: {N} requests to app are hanging; 1 link is slow or lossy\."),
     "slow link": (
         diagram(20, 50, [service("app", work(1))], (2, "delay_link", "users-0->app-0", {"ms": 3000})), 18, "unknown",
         rf"Degraded: {N} requests are waiting for a response; 1 link is slow or lossy\."),
@@ -97,7 +97,8 @@ CASES = {
         r"Outage: no quorum \(1 of 3 reachable, 2 needed\); .*server-0 and server-1 are down\."),
     "two leaders": (
         scenario("raft", 3, {"servers": 3, "check_quorum": False}, (0.02, "stand", "server-0"), (1, "isolate", "server-0")), 2.5, "unknown",
-        r"Two leaders: (server-\d) \(term \d\) and server-0 \(term 1\) each claim to lead, but only \1 reaches a quorum; .*partition\."),
+        r"Two leaders: (server-\d) \(term \d\) and server-0 \(term 1\) each claim to be leader, "
+        r"but only \1 can reach a quorum; .*partition\."),
     "livelock": ("paxos-duel", 5, "failed", "Livelock: proposer-0 and proposer-1 keep preempting each other.*"),
     "no Multi-Paxos leader": ("multi-paxos-gap", 3.2, "failed", r"Outage: there is no leader; server-2 is down\."),
     "blocked": (
@@ -119,26 +120,28 @@ CASES = {
         rf"Outage: no operation has succeeded for {N} s; replica-0, replica-1 and replica-2 are down\."),
     "straggler": (
         "mapreduce-slow-disk", 33, "unknown", r"Straggler: reduce task r3 on worker-3 .*; worker-3 has a slow disk.*"),
-    "failed job": ("mapreduce-crashing-record", 30, "failed", r"Job failed: the master has given up; \d task attempts have failed\."),
+    "failed job": ("mapreduce-crashing-record", 30, "failed",
+                   r"Job failed: the master has aborted the job; \d task attempts have failed\."),
     "missing blocks": ("copysets", 390, "failed", rf"Missing blocks: {N} blocks? ha(s|ve) no live replica.*"),
-    "not learning": ("federated-price-of-distrust", 9, "failed", r"Not learning: accuracy is \d+ % after round \d, close to guessing.*"),
+    "not learning": ("federated-price-of-distrust", 9, "failed",
+                     r"Not learning: accuracy is \d+ % after round \d, close to random guessing.*"),
     "no rounds": (
         scenario("federated_learning", 20, {"clients": 2}, *crash(0.1, "client-0", "client-1")), 19, "failed",
-        r"No progress: the server reaches no client; client-0 and client-1 are down\."),
+        r"No progress: the server cannot reach any client; client-0 and client-1 are down\."),
     "all DataNodes down": (
         scenario("sharded_files", 20, {"racks": 1, "nodes_per_rack": 3, "clients": 1},
-                 *crash(5, "data_node-0", "data_node-1", "data_node-2")), 15, "failed", "Outage: no node that stores data is running; .*"),
+                 *crash(5, "data_node-0", "data_node-1", "data_node-2")), 15, "failed", "Outage: no storage node is running; .*"),
     "DataNode back but not registered": (
         scenario("sharded_files", 120, {"clients": 1, "design": {"name": "hdfs", "recheck_s": 0}}, *crash(1, "data_node-0"),
                  (100, "restart", "data_node-0")), 100.0001, "unknown", r"Degraded: .*data_node-0 is running but declared dead\."),
     "site cut off": (
         scenario("edge", 20, FLEET, (5, "cut_uplink", "site-1")), 15, "unknown",
-        r"Degraded: the data of 1 of 2 devices is stale, up to \d+ s old; site-1 is cut off from the region.*"),
+        r"Degraded: data from 1 of 2 devices is stale, up to \d+ s old; the uplink of site-1 is down.*"),
     "all sites cut off": (
-        scenario("edge", 20, FLEET, (5, "isolate", "region-0")), 15, "failed", "Outage: no reading reaches the region.*"),
+        scenario("edge", 20, FLEET, (5, "isolate", "region-0")), 15, "failed", "Outage: no readings are reaching the region.*"),
     "absent subscriber": (
         scenario("edge", 40, FLEET | {"cloud": {"readings": True}, "mqtt": {"queue": 10}}, (5, "isolate", "cloud-0")), 38, "failed",
-        rf"Data loss: the region's queue for the cloud has overflowed; {N} readings have been dropped; cloud-0 is cut off.*"),
+        rf"Data loss: the region's queue for the cloud has overflowed; {N} readings have been dropped; the uplink of cloud-0 is down.*"),
     "retry storm": (
         "architecture-retry-storm", 35, "failed",
         rf"Outage: no request has succeeded for {N} s; checkout is saturated, with {N} requests queued\."),

@@ -225,7 +225,7 @@ def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], in
         rf"(?:has succeeded|seen a commit|been acknowledged) for {TIME}": silent_for,
         r"(succeeded|a commit|acknowledged) yet": lambda _verb: reader.counts(-1, now.t_ns)[0] == 0,
         rf"been pending for (?:up to )?{TIME}": lambda *time: abs(span_ns(*time) / reader.oldest_pending_ns(now.t_ns) - 1) <= 0.006,
-        r"((?:\w+-\d+(?:, | and )?)+) (?:is|are) (down|paused)": are,
+        r"^(?!the uplinks? of ).*?((?:\w+-\d+(?:, | and )?)+) (?:is|are) (down|paused)": are,
         r"(\d+) nodes are down$": lambda many: count(many) == sum(node["state"] == "down" for node in now.nodes.values()),
         r"(\w+-\d+) is the leader": lambda name: now.nodes[name].get("standing", now.nodes[name].get("phase")) in ("leader", "leading"),
         r"([\d,]+) (?:requests|messages) are queued at ([a-z ]+)(?:,|$)": lambda many, at: now.queued[at.replace(" ", "_")] == count(many),

@@ -44,4 +44,4 @@ def test_a_new_moment_takes_over_the_button_and_a_changed_setup_names_the_moment
         return [withNewBeat(base.beats.slice(-2), 60).map(({ turn }) => Boolean(turn)), warning({ ...base, title: "Mine" }),
                 warning({ ...base, beats, config: { ...base.config, servers: 7 } })];""", [document.document(), schema_of(document)])
     assert turns == [False, False, True] and unchanged is None
-    assert changed.endswith("may no longer be true: 1, 3, 4, 5.")
+    assert changed.endswith("may no longer be accurate: 1, 3, 4, 5.")

@@ -27,13 +27,13 @@ def legend(page, number):
 @pytest.mark.proof
 def test_four_charts_say_their_values_at_the_cursor(charts):
     page = charts()
-    expect(legend(page, 0)).to_contain_text("answered 100/s")
+    expect(legend(page, 0)).to_contain_text("succeeded 100/s")
     expect(legend(page, 1)).to_contain_text("p99")
     page.evaluate("cursor.value = 25e9")
     expect(legend(page, 0)).to_contain_text("24.00 s – 26.00 s")
-    expect(legend(page, 0)).to_contain_text("answered 80/s")
+    expect(legend(page, 0)).to_contain_text("succeeded 80/s")
     expect(legend(page, 0)).to_contain_text("failed 20/s")
-    expect(page.get_by_role("slider", name="Requests")).to_have_attribute("aria-valuetext", "Requests at 24.00 s – 26.00 s: answered 80/s, sent 100/s, failed 20/s")
+    expect(page.get_by_role("slider", name="Requests", exact=True)).to_have_attribute("aria-valuetext", "Requests at 24.00 s – 26.00 s: succeeded 80/s, sent 100/s, failed 20/s")
 
 
 @pytest.mark.proof
@@ -48,7 +48,7 @@ def test_a_click_a_drag_and_the_keys_seek(charts):
     page.mouse.move(box["x"] + box["width"] * 0.75, box["y"] + 40, steps=3)
     page.mouse.up()
     assert page.evaluate("cursor.value") == pytest.approx(45e9, abs=0.2e9)
-    slider = page.get_by_role("slider", name="Requests")
+    slider = page.get_by_role("slider", name="Requests", exact=True)
     page.evaluate("cursor.value = 10e9")
     slider.press("ArrowRight")
     assert page.evaluate("cursor.value") == 10.05e9
@@ -73,7 +73,7 @@ def test_the_cursor_line_stands_at_its_time_in_every_chart(charts):
 def test_tables_stand_in_for_the_pictures(charts):
     page = charts("?lanes=2")
     page.get_by_role("button", name="Show as tables").click()
-    table = page.get_by_role("region", name="Requests")
+    table = page.get_by_role("region", name="Requests", exact=True)
     expect(table.get_by_role("columnheader")).to_have_text(["until", "power of two", "random"])
     table.get_by_role("button", name="12.00 s").click()
     assert page.evaluate("cursor.value") == 12e9
@@ -83,7 +83,7 @@ def test_tables_stand_in_for_the_pictures(charts):
 def test_lanes_share_a_chart_and_choose_their_line(charts):
     page = charts("?lanes=4")
     expect(legend(page, 1).locator("li")).to_have_count(5)
-    page.get_by_label("Latency: choose a line").select_option("p50")
+    page.get_by_label("Latency: choose a series").select_option("p50")
     page.get_by_role("checkbox", name="log scale", exact=True).check()
     dashes = {line.get_attribute("stroke-dasharray") for line in legend(page, 1).locator("line").all()}
     assert len(dashes) == 4, "lanes are told apart by colour alone"
@@ -114,7 +114,7 @@ def test_the_results_name_every_number(charts):
 def test_servers_sort_by_any_column(charts):
     page = charts()
     table = page.get_by_role("region", name="By server")
-    table.get_by_role("button", name="mean queue").click()
+    table.get_by_role("button", name="mean queue length").click()
     expect(table.get_by_role("rowheader").first).to_have_text("server-0")
     table.get_by_role("button", name="sent").click()
     expect(table.get_by_role("rowheader").first).to_have_text("server-7")
@@ -125,8 +125,8 @@ def test_servers_sort_by_any_column(charts):
 def test_a_comparison_is_summed_up_and_unstable_lanes_get_no_latency(charts):
     page = charts("?lanes=3")
     expect(page.locator(".comparison-verdict")).to_have_text(
-        "The load was not served by “random” (0.16 %): too many requests failed. “round robin” could not keep up with the load. "
-        "On the same 19,366 requests “power of two” answered 99 % within 41.4 ms."
+        "“random” (0.16 %) could not serve the load: too many requests failed. “round robin” could not keep up with the load. "
+        "For the same 19,366 requests “power of two” had a p99 of 41.4 ms."
     )
     row = page.get_by_role("row", name="p99 latency")
     expect(row.get_by_role("cell")).to_contain_text(["best: 41.4 ms", "59.9 ms", "unstable"])

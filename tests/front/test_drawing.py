@@ -59,7 +59,7 @@ def drag(page, source, target):
     page.mouse.move((x + to_x) / 2, (y + to_y) / 2)
     page.mouse.move(to_x, to_y)
     page.mouse.up()
-    expect(page.get_by_role("status").filter(has_text=f"“{source}” now asks “{target}”.")).to_be_visible()
+    expect(page.get_by_role("status").filter(has_text=f"“{source}” now calls “{target}”.")).to_be_visible()
 
 
 @pytest.mark.proof
@@ -67,11 +67,11 @@ def test_a_whole_architecture_is_drawn_from_an_empty_sheet(sheet):
     page, posted = sheet()
     page.get_by_role("button", name="New diagram").click()
     expect(page.locator("[data-part]")).to_have_count(1)
-    expect(page.get_by_text("Somebody has to answer the clients")).to_be_visible()
+    expect(page.get_by_text("The clients have nothing to call")).to_be_visible()
     for title in ("Load balancer", "Service", "Service", "Cache"):
         page.get_by_role("button", name=f"Add: {title}", exact=True).click()
-    page.get_by_role("button", name="Add: Store", exact=True).drag_to(page.locator(".drawing-sheet"))
-    expect(page.get_by_text("“balancer” leads nowhere yet")).to_be_visible()
+    page.get_by_role("button", name="Add: Database", exact=True).drag_to(page.locator(".drawing-sheet"))
+    expect(page.get_by_text("“balancer” has no target yet")).to_be_visible()
     for source, target in pairwise(("clients", "balancer", "service", "service_2", "cache", "store")):
         drag(page, source, target)
     part(page, "service").click()
@@ -90,10 +90,10 @@ def test_a_whole_architecture_is_drawn_from_an_empty_sheet(sheet):
 def test_the_keyboard_connects_removes_and_takes_back(sheet):
     page, _posted = sheet("architecture-three-layers")
     names = page.locator("[data-part]").evaluate_all("(all) => all.map((one) => one.dataset.part)")
-    page.get_by_role("button", name="Add: Store").press("Enter")
+    page.get_by_role("button", name="Add: Database").press("Enter")
     part(page, names[1]).press("Enter")
-    page.get_by_role("button", name="Asks…").press("Enter")
-    expect(page.get_by_role("status").filter(has_text="Choose the part")).to_be_visible()
+    page.get_by_role("button", name="Connect to…").press("Enter")
+    expect(page.get_by_role("status").filter(has_text="Select the component")).to_be_visible()
     part(page, names[0]).press("Enter")
     expect(page.get_by_text("Clients only send requests and cannot be called.")).to_be_visible()
     part(page, names[1]).press("Delete")
@@ -109,9 +109,9 @@ def test_the_keyboard_connects_removes_and_takes_back(sheet):
 def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
     page, posted = sheet()
     page.get_by_role("button", name="New diagram").click()
-    page.get_by_role("button", name="Add: Store").click()
-    page.get_by_role("button", name="clients asks store").first.press("Enter")
-    timeout = page.get_by_label("Time-out", exact=True)
+    page.get_by_role("button", name="Add: Database").click()
+    page.get_by_role("button", name="clients calls store").first.press("Enter")
+    timeout = page.get_by_label("Timeout", exact=True)
     timeout.fill("250")
     timeout.press("Control+z")
     expect(timeout).to_have_value("1000")
@@ -123,7 +123,7 @@ def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
 @pytest.mark.proof
 def test_a_threat_is_chosen_beside_the_drawing(sheet):
     page, posted = sheet()
-    stolen = page.locator("fieldset", has=page.locator("legend", has_text="Token theft: expiry versus revocation")).last
+    stolen = page.locator("fieldset", has=page.locator("legend", has_text="Stolen tokens")).last
     stolen.get_by_label("Attacking clients", exact=True).fill("customers")
     assert sent(page, posted)["threats"]["stolen"]["thieves"] == "customers"
 
@@ -164,13 +164,13 @@ def test_a_lane_of_a_comparison_sends_the_threat_that_followed_a_new_name(sheet)
 def test_steps_are_nested_and_a_slip_is_named_wherever_it_is(sheet):
     page, posted = sheet()
     part(page, "mailer").click()
-    page.get_by_role("button", name="Add: Together").click()
-    page.get_by_text("Together", exact=True).first.click()
+    page.get_by_role("button", name="Add: Parallel").click()
+    page.get_by_text("Parallel", exact=True).first.click()
     page.get_by_role("button", name="Add a branch").click()
     branch = page.get_by_role("group", name="Branch 1")
     branch.get_by_role("button", name="Add: Call").click()
     branch.get_by_text("Call", exact=True).first.click()
-    branch.get_by_label("Part", exact=True).select_option("products")
+    branch.get_by_label("Component", exact=True).select_option("products")
     branch.get_by_label("Endpoint", exact=True).select_option("write")
     page.get_by_label("Instances", exact=True).fill("0")
     part(page, "payment").click()
@@ -278,8 +278,8 @@ def test_a_connection_is_made_as_its_part_asks_and_goes_without_a_trace(edit):
 
 
 @pytest.mark.parametrize(("source", "target", "why"), [
-    ("shop", "shop", "itself"), ("store", "shop", "asks nobody"), ("shop", "people", "Nobody asks clients"), ("bank", "door", "for ever"),
-    ("shop", "store", "^$")])
+    ("shop", "shop", "itself"), ("store", "shop", "cannot call other components"), ("shop", "people", "cannot be called"),
+    ("bank", "door", "circular dependency"), ("shop", "store", "^$")])
 def test_what_cannot_be_connected_says_why(edit, source, target, why):
     assert re.search(why, edit("connectionError", source, target))
 
@@ -292,7 +292,7 @@ def test_a_function_takes_the_limits_of_a_provider_with_one_choice(sheet):
     expect(provider).to_have_value("")
     provider.select_option("Azure Functions, Consumption plan, HTTP")
     expect(provider).to_have_value("azure_functions")
-    expect(page.get_by_text("One more instance a second")).to_be_visible()
+    expect(page.get_by_text("Adds one instance per second")).to_be_visible()
     function = sent(page, posted)["parts"][1]
     assert (function["name"], function["concurrency"], function["limit"], function["wait_s"]) == ("thumbnails", 100, 200, 230)
     assert function["steps"][0]["time"]["mean_ms"] == 400 and "rate_per_s" not in function

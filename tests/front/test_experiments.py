@@ -63,11 +63,11 @@ def test_the_form_says_how_much_it_is_and_asks_for_what_was_picked(shown):
     page.get_by_label("From", exact=True).fill("600")
     page.get_by_label("To", exact=True).fill("900")
     page.get_by_label("Values", exact=True).fill("4")
-    expect(page.get_by_role("list", name="The values: Arrivals › Rate").get_by_role("listitem")).to_have_text(
+    expect(page.get_by_role("list", name="Values: Arrivals › Rate").get_by_role("listitem")).to_have_text(
         ["600 60 %", "700 70 %", "800 80 %", "900 90 %", "percentages are relative to server capacity"])
     page.get_by_label("Seeds", exact=True).fill("5")
     expect(page.get_by_text("2 × 4 × 5 seeds = 40 replications in 8 cells. About 1.8M requests.")).to_be_visible()
-    expect(page.get_by_text("Within budget: 8 of 1,000 cells, 40 of 2,000 replications, 1.8M of 100M requests.")).to_be_visible()
+    expect(page.get_by_text("Within limits: 8 of 1,000 cells, 40 of 2,000 replications, 1.8M of 100M requests.")).to_be_visible()
     page.get_by_role("button", name="Start the experiment").click()
     page.wait_for_url("**/experiments/1/")
     assert asked == [("POST", "/api/experiments/", {
@@ -110,7 +110,7 @@ def test_a_strategy_can_stand_there_twice_with_other_options(shown):
     choices.get_by_role("button", name="None").click()
     choices.get_by_label("Peak EWMA", exact=True).check()
     first = choices.get_by_role("listitem").filter(has_text="Peak EWMA").first
-    first.get_by_label("About Peak EWMA, and its options").click()
+    first.get_by_label("About Peak EWMA and its options").click()
     first.get_by_role("button", name="Duplicate with different options").click()
     page.get_by_role("button", name="Start the experiment").click()
     expect(page.get_by_text("Two entries are identical. Change an option in one of them.")).to_be_visible()
@@ -143,7 +143,7 @@ def test_any_other_field_can_be_varied_by_its_title(shown):
 def test_what_is_over_budget_is_said_before_it_is_asked(shown):
     page, _asked = form(shown)
     page.get_by_label("Seeds", exact=True).fill("900")
-    expect(page.get_by_text("Over budget")).to_contain_text("at most 2,000 are allowed")
+    expect(page.get_by_text("Over the limit")).to_contain_text("at most 2,000 are allowed")
 
 
 @pytest.mark.proof
@@ -152,7 +152,7 @@ def test_the_question_of_a_sizing_is_a_sentence(shown):
     page.get_by_role("tab", name="Sizing").click()
     page.get_by_label("Latency threshold", exact=True).fill("250")
     page.get_by_label("Percentile", exact=True).select_option("p99.9")
-    expect(page.get_by_text("What is the smallest number of servers such that p99.9 stays below 250 ms with one server lost?")).to_be_visible()
+    expect(page.get_by_text("How many servers are needed to keep p99.9 below 250 ms with one server down?")).to_be_visible()
     page.get_by_label("Failed servers", exact=True).fill("2")
     page.get_by_role("button", name="Find the number of servers").click()
     expect(page.get_by_text("Must be greater than the number of failed servers.")).to_be_visible()
@@ -199,7 +199,7 @@ def test_a_changed_document_is_sent_whole_though_its_scenario_is_known(shown):
 def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
     page, _asked = result(shown, made.grid())
     expect(page.locator(".experiment-sentence")).to_have_text(made.P99)
-    chart = page.get_by_role("slider", name="p99 latency against Rate")
+    chart = page.get_by_role("slider", name="p99 latency vs Rate")
     chart.press("ArrowRight")
     expect(chart).to_have_attribute("aria-valuetext", re.compile("^400/s; Power of two 52.8 ± 2.1 ms; Random 73 ± 3 ms|^400/s; Power of two 52.8"))
     chart.press("End")
@@ -208,9 +208,9 @@ def test_the_sentence_stands_on_top_and_the_chart_is_read_with_the_keys(shown):
 
 def test_the_sentence_is_about_what_the_chart_shows(shown):
     page, _asked = result(shown, made.grid())
-    page.get_by_label("Measure").select_option("mean latency")
+    page.get_by_label("Metric").select_option("mean latency")
     expect(page.locator(".experiment-sentence")).to_contain_text("lowest mean latency")
-    page.get_by_label("Measure").select_option("utilisation")
+    page.get_by_label("Metric").select_option("utilisation")
     expect(page.locator(".experiment-sentence")).to_contain_text("lowest p99 latency")
     expect(page.locator(".experiment-legend").get_by_role("row", name=re.compile("^Power of two 8"))).to_contain_text("below 400/s")
 
@@ -219,12 +219,12 @@ def test_a_sizing_begins_with_few_strategies_and_says_how_long_it_may_take(shown
     few = [{"path": "strategy", "values": [{"name": "random"}, {"name": "round_robin"}]}]
     every = [{"path": "strategy", "values": [{"name": name} for name in ("random", "round_robin", "power_of_two", "least_connections")]}]
     page, _asked = form(shown, more={"axes": every, "sizing_axes": few})
-    expect(page.get_by_text("4 of 20 chosen")).to_be_visible()
+    expect(page.get_by_text("4 of 20 selected")).to_be_visible()
     page.get_by_role("tab", name="Sizing").click()
-    expect(page.get_by_text("2 of 20 chosen")).to_be_visible()
-    expect(page.get_by_text(re.compile(r"That takes about \d+ s here \(an estimate\)"))).to_be_visible()
+    expect(page.get_by_text("2 of 20 selected")).to_be_visible()
+    expect(page.get_by_text(re.compile(r"Estimated time on this server: \d+ s\."))).to_be_visible()
     page.get_by_role("tab", name="Parameter sweep").click()
-    expect(page.get_by_text("4 of 20 chosen")).to_be_visible()
+    expect(page.get_by_text("4 of 20 selected")).to_be_visible()
 
 
 def test_an_unstable_cell_never_gets_a_latency(shown):
@@ -243,7 +243,7 @@ def test_differences_are_told_from_whichever_side_one_looks(shown):
     page, _asked = result(shown, made.grid())
     pairs = page.get_by_role("region", name="Paired differences on the same seeds")
     expect(pairs.get_by_role("row", name="Random")).to_contain_text("+70.2 ± 0.8 ms (+235.6 %)")
-    expect(pairs.get_by_role("row", name="Random").get_by_text("higher, significant")).to_have_count(2)
+    expect(pairs.get_by_role("row", name="Random").get_by_text("significantly higher")).to_have_count(2)
     expect(pairs.get_by_role("row", name="Random").get_by_text("no difference")).to_have_count(1)
     page.get_by_label("compared with").select_option("Random")
     expect(pairs.get_by_role("row", name="Least connections")).to_contain_text("−70.2 ± 0.8 ms (−70.2 %)")
@@ -266,7 +266,7 @@ def test_a_line_is_taken_out_of_the_picture_and_a_point_opens_its_cell(shown):
     expect(lines).to_have_count(4)
     page.get_by_role("button", name="Random", exact=True).first.click()
     expect(lines).to_have_count(3)
-    page.get_by_role("slider", name="p99 latency against Rate").locator("svg").click(position={"x": 70, "y": 310})
+    page.get_by_role("slider", name="p99 latency vs Rate").locator("svg").click(position={"x": 70, "y": 310})
     expect(page.get_by_role("heading", name="Least connections · 400/s")).to_be_visible()
 
 

@@ -55,8 +55,8 @@ def test_it_plays_by_itself_and_stands_still_when_paused(play):
 @pytest.mark.proof
 def test_each_lane_says_how_it_fares(play):
     page = play(from_ns=25_000_000_000)
-    expect(page.get_by_role("region", name="Round robin")).to_contain_text("waiting, and rising")
-    expect(page.get_by_role("region", name="Peak EWMA")).to_contain_text("99 % within 510 ms")
+    expect(page.get_by_role("region", name="Round robin")).to_contain_text("queued and rising")
+    expect(page.get_by_role("region", name="Peak EWMA")).to_contain_text("p99 510 ms")
 
 
 def test_who_wants_no_motion_sees_a_telling_moment(page, play):
@@ -71,7 +71,7 @@ def test_a_server_is_chosen_with_the_mouse_in_any_lane_and_with_the_keyboard(pla
     page.get_by_role("button", name="Pause").click()
     page.get_by_role("slider", name="Time").fill("12")
     page.get_by_role("region", name="Peak EWMA").get_by_role("button", name="Crash server-4").click()
-    expect(page.get_by_role("status")).to_have_text("server-4 crashes. Opening the real run…")
+    expect(page.get_by_role("status")).to_have_text("Crashing server-4. Opening the live run…")
     page.get_by_role("region", name="Round robin").get_by_role("button", name="Crash server-9").press("Enter")
     assert page.evaluate("window.chosen") == [["server-4", 12_000_000_000], ["server-9", 12_000_000_000]]
 

@@ -29,7 +29,7 @@ def test_verdicts_and_operations_are_in_view_together(page, site):
     page.get_by_role("button", name="Check this history").click()
     expect(page.get_by_role("region", name="Verdict for each consistency model")).to_be_in_viewport()
     expect(page.locator(".history-rows tr[aria-current]")).to_be_in_viewport(ratio=WHOLE)
-    page.get_by_role("button", name="Linearizable: Smallest part (3)").click()
+    page.get_by_role("button", name="Linearizable: Counterexample (3)").click()
     expect(page.locator(".verdict-part").get_by_role("listitem")).to_have_count(3)
     expect(page.locator(".verdict-part")).to_be_in_viewport(ratio=1)
     expect(page.locator(".history-rows")).to_be_in_viewport(ratio=1)

@@ -31,7 +31,7 @@ def follow(page, site):
     """The FakeLesson whose stage follows, and has heard of its teacher."""
     fake = FakeLesson(visibility="unlisted")
     fake.open(page, site, f"/runs/{fake.first[0]['id']}/?t=1&follow={CODE}", t_ns=S)
-    expect(page.locator(".lesson-strip")).to_contain_text("You follow your teacher")
+    expect(page.locator(".lesson-strip")).to_contain_text("You are following your teacher")
     stands_at(page, 5)
     return fake
 
@@ -54,7 +54,7 @@ def test_the_link_is_shown_large_and_the_run_can_be_read_by_it(page, lead):
 def test_a_teacher_whose_server_nobody_else_can_reach_is_told(page, site):
     FakeLesson().open(page, site, t_ns=2 * S, loopback=True)
     page.get_by_role("button", name="Follow me").click()
-    expect(page.get_by_role("dialog", name="Follow me")).to_contain_text("Only this machine can open this address.")
+    expect(page.get_by_role("dialog", name="Follow me")).to_contain_text("This address only works on this machine.")
 
 
 @pytest.mark.proof
@@ -109,10 +109,10 @@ def test_who_takes_the_clock_is_on_their_own_until_one_button_leads_back(page, f
     page.get_by_role("application").focus()
     page.keyboard.press(take)
     strip = page.locator(".lesson-strip")
-    expect(strip).to_contain_text("You are on your own")
+    expect(strip).to_contain_text("You are exploring on your own")
     follow.tell(t_ns=9 * S)
     page.reload()
-    expect(strip).to_contain_text("You are on your own")
+    expect(strip).to_contain_text("You are exploring on your own")
     follow.asked_for(2, do="follow")
     follow.tell(t_ns=11 * S)
     page.get_by_role("button", name="Rejoin the teacher").click()
@@ -130,7 +130,7 @@ def test_a_playing_stage_is_joined_where_it_is(page, follow):
 @pytest.mark.proof
 def test_what_is_wrong_is_said_and_the_end_leaves_the_stage_to_its_viewer(page, follow):
     strip = page.locator(".lesson-strip")
-    said = {"away": "away for the moment", "silent": "goes on by itself", "led": "You follow", "over": "The stage is yours"}
+    said = {"away": "currently away", "silent": "resume automatically", "led": "You are following", "over": "You can now explore"}
     for state, words in said.items():
         follow.tell(state)
         expect(strip).to_contain_text(words)

@@ -114,7 +114,7 @@ def test_an_architecture_counts_all_requests_in_progress_and_has_no_times_withou
     assert stage.places("in_progress") >= {"cards of the clients", "inspector", "recount"}
     assert stage.places("waiting") >= {"inspector", "transport", "recount"}
     page.get_by_role("tab", name="Charts").click()
-    expect(page.locator(".chart", has_text="Latency").locator(".chart-blank")).to_contain_text("Unknown")
+    expect(page.locator(".chart", has_text="Latency").locator(".chart-blank")).to_contain_text("No data")
     page.get_by_role("tab", name="Results").click()
     assert page.get_by_role("region", name="By component").locator("tbody td").all_inner_texts()[2:7] == ["–"] * 5
     expect(page.locator(".view-results")).to_contain_text("app is saturated")
@@ -139,7 +139,7 @@ def test_an_older_run_shows_its_last_sample_says_so_and_has_no_epsilon_without_n
         assert frame["lanes"][0]["inspector"].get(title) == value
         assert all(len(set(map(value_of, places.values()))) == 1 for name, places in shown(frame, 0, runs.system).items()
                    if name in ("divergent", "traffic"))
-        expect(page.locator(".counters-note")).to_contain_text("those of the last sample")
+        expect(page.locator(".counters-note")).to_contain_text("Gauges show the latest sample")
 
 
 MOMENTS = {

@@ -103,11 +103,11 @@ def test_the_keyboard_does_all_that_the_mouse_does(curve):
 @pytest.mark.proof
 def test_the_points_are_a_table_of_numbers_too(curve):
     page, asked = curve
-    page.get_by_text("Points as numbers (5)").click()
+    page.get_by_text("Edit points numerically (5)").click()
     page.get_by_label("Rate of point 3").fill("1,500")
     expect(page.get_by_role("slider", name="Point 3")).to_have_attribute("aria-valuenow", "1500")
     page.get_by_label("Time of point 2").fill("55")
-    expect(page.get_by_text("These numbers do not form a curve")).to_be_visible()
+    expect(page.get_by_text("Invalid curve")).to_be_visible()
     page.get_by_label("Time of point 2").fill("5")
     page.get_by_role("button", name="Remove point 5").click()
     page.get_by_role("button", name="Add a point").click()
@@ -115,7 +115,7 @@ def test_the_points_are_a_table_of_numbers_too(curve):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("shape", ["Daily cycle", "Flash crowd: the backlog outlasts the spike", "Ramp", "Step", "Attack"])
+@pytest.mark.parametrize("shape", ["Daily cycle", "Flash crowd", "Ramp", "Step", "Attack"])
 def test_a_ready_made_shape_is_a_curve_that_the_server_takes(curve, shape):
     page, asked = curve
     page.get_by_role("button", name=shape, exact=True).click()
@@ -139,5 +139,5 @@ def test_the_browser_expects_as_many_requests_as_the_server(page, site, arrivals
 
 def test_the_offered_load_is_that_of_the_mean_rate_and_the_capacity_is_a_line(curve):
     page, _asked = curve
-    expect(page.get_by_text("About 19,000 requests in 60 s: 317/s on average, 900/s at most. The servers can handle 1,000/s.")).to_be_visible()
+    expect(page.get_by_text("About 19,000 requests in 60 s: 317/s on average, 900/s at peak. The servers can handle 1,000/s.")).to_be_visible()
     expect(page.locator(".curve-capacity line")).to_have_count(1)

@@ -78,12 +78,12 @@ def test_an_endpoint_of_the_log_can_be_a_class_of_requests(shown):
     log = pages.RECORDING | {"endpoints": ["GET /", "POST /orders"]}
     given = pages.document(config={"arrivals": arrivals, "classes": [{"name": "all"}]})
     page, asked = form(shown, {"/api/runs/": (201, {"url": "/runs/1/"})}, document=given, recordings=[log])
-    page.get_by_role("button", name="Add: Classes of requests").click()
-    choice = page.get_by_label("Endpoint, Classes of requests 2")
+    page.get_by_role("button", name="Add: Request classes").click()
+    choice = page.get_by_label("Endpoint, Request classes 2")
     expect(choice.locator("option")).to_have_text(["all others", "GET /", "POST /orders"])
     choice.select_option("POST /orders")
-    expect(page.get_by_label("Share, Classes of requests 2")).to_have_text("as logged")
-    page.get_by_label("Priority, Classes of requests 2").fill("3")
+    expect(page.get_by_label("Share, Request classes 2")).to_have_text("as logged")
+    page.get_by_label("Priority, Request classes 2").fill("3")
     page.get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url("**/runs/1/")
     ((_method, _path, body),) = asked
@@ -110,8 +110,8 @@ def test_a_changed_scenario_is_run_as_a_whole_document(shown):
     page.get_by_role("textbox", name="Timeout", exact=True).fill("250")
     page.get_by_role("button", name="Add an action").click()
     page.get_by_label("At, action 1").fill("20.5")
-    page.get_by_label("What happens, action 1").select_option("slow")
-    page.get_by_label("Applied to, action 1").fill("server-3")
+    page.get_by_label("Action type, action 1").select_option("slow")
+    page.get_by_label("Target, action 1").fill("server-3")
     page.get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url("**/runs/1/")
     sent = asked[0][2]["document"]
@@ -151,11 +151,11 @@ def test_a_slip_is_named_at_its_field_and_nothing_typed_is_lost(shown):
 def test_a_refusal_of_the_server_stands_at_its_field_until_that_is_changed(shown):
     sentence = "The total number of servers is limited to 1,000."
     page, _asked = form(shown, {"/api/runs/": (400, {"error": sentence, "field": "config.servers"})})
-    page.get_by_label("Number, group 1").fill("1000")
+    page.get_by_label("Count, group 1").fill("1000")
     page.get_by_role("button", name="Add a group").click()
     page.get_by_role("button", name="Run", exact=True).click()
     expect(page.get_by_text(sentence)).to_be_visible()
-    expect(page.get_by_label("Number, group 2")).to_have_value("1000")
+    expect(page.get_by_label("Count, group 2")).to_have_value("1000")
     page.get_by_role("button", name="Remove group 2").click()
     expect(page.get_by_text(sentence)).to_have_count(0)
 
@@ -180,7 +180,7 @@ def test_what_was_typed_into_another_choice_and_before_a_reload_is_kept(shown):
 @pytest.mark.proof
 def test_numbers_step_with_the_arrow_keys_and_stop_at_their_bounds(shown):
     page, _asked = form(shown)
-    count = page.get_by_label("Number, group 1")
+    count = page.get_by_label("Count, group 1")
     count.press("ArrowUp")
     expect(count).to_have_value("11")
     count.fill("1")
@@ -207,7 +207,7 @@ def test_a_comparison_asks_for_what_differs_and_no_more(shown):
     page, asked = shown("compare_new", pages.data(lanes=lanes, lanes_at_most=4), {"/api/comparisons/": (201, {"url": "/compare/1/"})})
     page.get_by_role("button", name="Add a lane").click()
     page.get_by_role("button", name="Start the comparison").click()
-    expect(page.get_by_text("This lane is the same as another")).to_be_visible()
+    expect(page.get_by_text("This lane is identical to another one")).to_be_visible()
     third = page.get_by_role("region", name="Lane 3")
     third.get_by_label("Change another option").select_option("detection_ms")
     third.get_by_label("Detection time", exact=True).fill("100")
@@ -239,8 +239,8 @@ def test_a_log_is_looked_at_mapped_and_imported(shown):
     page.get_by_text("1 row was rejected").click()
     expect(page.get_by_role("row", name="3 no time")).to_be_visible()
     page.get_by_label("Service time").select_option("size")
-    page.get_by_label("Seconds of work per unit").fill("0.02")
-    expect(page.get_by_text("44 becomes 0.88 s of work")).to_be_visible()
+    page.get_by_label("Seconds of service time per unit").fill("0.02")
+    expect(page.get_by_text("44 means 0.88 s of service time")).to_be_visible()
     answers["/api/recordings/preview/"] = (200, PREVIEW | {"mapping": PREVIEW["mapping"] | {"demand": "size", "demand_factor": 0.02}})
     page.get_by_label("Name", exact=True).fill("My log")
     page.get_by_role("button", name="Import", exact=True).click()

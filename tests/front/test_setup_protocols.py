@@ -61,28 +61,28 @@ def test_the_world_is_folded_away_and_faults_are_chosen_among(form):
 def test_actions_take_links_points_and_groups(form):
     page, posted = form("paxos-one-proposer")
     page.get_by_role("button", name="Add an action").click()
-    page.get_by_label("What happens, action 1").select_option("cut")
-    expect(page.get_by_label("Applied to, action 1")).to_have_value(re.compile("->"))
+    page.get_by_label("Action type, action 1").select_option("cut")
+    expect(page.get_by_label("Target, action 1")).to_have_value(re.compile("->"))
     page.get_by_role("button", name="Add an action").click()
-    page.get_by_label("What happens, action 2").select_option("crash_at")
-    assert page.get_by_label("Point, action 2").input_value()
+    page.get_by_label("Action type, action 2").select_option("crash_at")
+    assert page.get_by_label("Crash point, action 2").input_value()
     page.get_by_role("button", name="Add an action").click()
-    page.get_by_label("What happens, action 3").select_option("partition")
+    page.get_by_label("Action type, action 3").select_option("partition")
     groups = page.get_by_label("Groups, action 3")
     expect(groups).to_have_value(re.compile(r"\|"))
     groups.fill("nonsense")
     page.get_by_role("button", name="Run", exact=True).click()
-    expect(page.get_by_text("This must be a text such as")).to_be_visible()
+    expect(page.get_by_text("Enter a value such as")).to_be_visible()
     groups.fill("proposer-0|acceptor-0")
     page.get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url("**/runs/x/")
     kinds = [action["kind"] for action in posted[0]["document"]["actions"]]
     assert sorted(kinds) == ["crash_at", "cut", "partition"]
-    assert not page.get_by_label("What happens, action 1").is_visible()
+    assert not page.get_by_label("Action type, action 1").is_visible()
 
 
 def test_nothing_is_offered_that_the_system_refuses(form):
     page, _ = form("raft-figure-8")
     page.get_by_role("button", name="Add an action").click()
-    kinds = page.get_by_label(re.compile("^What happens, action ")).last.locator("option").evaluate_all("options => options.map((one) => one.value)")
+    kinds = page.get_by_label(re.compile("^Action type, action ")).last.locator("option").evaluate_all("options => options.map((one) => one.value)")
     assert "restart_wiped" not in kinds and "drop" not in kinds and "stand" in kinds

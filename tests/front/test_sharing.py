@@ -48,14 +48,14 @@ def test_the_keys_share_and_copy(page, asked):
     expect(page.get_by_text("Currently only you can open it.")).to_be_visible()
     assert asked == []
     page.keyboard.press("Shift+Y")
-    expect(page.get_by_text("Anyone with the link can now see this run.")).to_be_visible()
+    expect(page.get_by_text("Anyone with the link can now view this run.")).to_be_visible()
     assert len(asked) == 1
 
 
 def test_the_dialog_has_the_html_of_a_frame(page, site, stage, asked):
     page.get_by_role("button", name="More ways to share").click()
     code = page.get_by_role("textbox", name="Embed code").input_value()
-    assert f'src="{site}/embed/runs/{stage.first[0]["id"]}/?t=1.5"' in code and 'title="One slow server"' in code
+    assert f'src="{site}/embed/runs/{stage.first[0]["id"]}/?t=1.5"' in code and 'title="Round robin with one slow server"' in code
     page.get_by_role("button", name="Share with anyone who has the link").click()
     expect(page.get_by_text("Anyone with the link can open it.")).to_be_visible()
     assert [change for _url, change in asked] == [{"visibility": "unlisted"}]
@@ -75,7 +75,7 @@ def test_where_only_this_computer_reaches_the_server_a_file_is_offered(page, sit
 
     site.answer("/api/.*file.html", answer)
     page.get_by_role("button", name="Share this", exact=True).click()
-    expect(page.get_by_text("Only this computer can reach this server")).to_be_visible()
+    expect(page.get_by_text("This server is only reachable from this computer")).to_be_visible()
     expect(page.get_by_role("textbox", name="Embed code")).to_have_count(0)
     page.once("dialog", lambda dialog: dialog.accept() if sure else dialog.dismiss())
     page.get_by_role("button", name="Save as a single HTML file").click()

@@ -49,7 +49,7 @@ def test_a_lost_message_says_why(view):
     page = view("spacetime", t_ns=2.3e9)
     row = next(row for row in ACTORS.messages if row["fate"] == CUT and row["sent_ns"] > 2.3e9)
     page.evaluate("""async ([id]) => { (await import("/static/distviz/spacetime/state.js")).stateOf(desk); desk.select({ message: id, t_ns: 0 }); }""", [row["id"]])
-    expect(page.get_by_role("status")).to_contain_text("was cut")
+    expect(page.get_by_role("status")).to_contain_text("was down")
 
 
 @pytest.mark.proof
@@ -161,7 +161,7 @@ def test_the_paper_follows_the_cursor_until_it_is_pulled_away(view):
 def test_the_whole_run_and_time_to_the_right(view):
     page = view("spacetime")
     page.get_by_role("button", name="Whole run").click()
-    expect(page.get_by_text("drawn as densities")).to_be_visible()
+    expect(page.get_by_text("shown as density bands")).to_be_visible()
     page.get_by_role("button", name="Horizontal time axis").click()
     expect(page.get_by_role("button", name="Horizontal time axis")).to_have_attribute("aria-pressed", "true")
     heads = page.get_by_role("group", name="Processes").get_by_role("button")

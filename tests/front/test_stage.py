@@ -102,7 +102,7 @@ def test_a_click_selects_and_the_inspector_tells(stage):
     expect(inspector.get_by_role("row", name=re.compile("^state up$"))).to_be_visible()
     inspector.get_by_role("listitem").first.get_by_role("button").click()
     expect(inspector.get_by_role("heading", name=re.compile("^Request"))).to_be_visible()
-    expect(inspector.get_by_text(re.compile("Answered after|went away|request reached it"))).to_be_visible()
+    expect(inspector.get_by_text(re.compile("Completed in|went down at|was down when the request arrived"))).to_be_visible()
 
 
 @pytest.mark.proof
@@ -204,7 +204,7 @@ def test_the_menu_greys_with_the_reason_and_takes_numbers(stage):
     menu = page.get_by_role("menu")
     restart = menu.get_by_role("menuitem", name=re.compile("^Restart"))
     expect(restart).to_have_attribute("aria-disabled", "true")
-    expect(restart).to_contain_text("only a crashed node restarts")
+    expect(restart).to_contain_text("only a crashed node can be restarted")
     menu.get_by_role("menuitem", name=re.compile("^Slow down")).click()
     page.get_by_label("Slowdown factor").fill("7")
     page.get_by_role("button", name="Apply").click()
@@ -223,7 +223,7 @@ def test_the_menu_is_walked_and_closed_by_key(stage):
     page.keyboard.press("Enter")
     expect(page.get_by_role("menuitem", name=re.compile("^Crash"))).to_be_focused()
     page.keyboard.press("ArrowUp")
-    expect(page.get_by_role("menuitem", name=re.compile("^Change its size"))).to_be_focused()
+    expect(page.get_by_role("menuitem", name=re.compile("^Resize"))).to_be_focused()
     page.keyboard.press("Escape")
     expect(page.get_by_role("menu")).to_have_count(0)
     expect(page.locator(".lane-canvas")).to_be_focused()
@@ -239,7 +239,7 @@ def test_the_palette_finds_and_does(stage):
     expect(page.locator(".branch-chip")).to_contain_text("Crash server-5")
     page.keyboard.press("/")
     page.keyboard.type("partition")
-    expect(page.locator(".palette li").first).to_contain_text("no links to cut")
+    expect(page.locator(".palette li").first).to_contain_text("does not model link failures")
     page.keyboard.press("Escape")
     expect(page.get_by_role("dialog")).to_have_count(0)
 
@@ -265,7 +265,7 @@ def test_a_row_of_the_log_leads_to_its_moment(stage):
 def test_help_lists_the_keys(stage):
     page, _ = stage()
     page.keyboard.press("?")
-    expect(page.get_by_role("dialog", name="Help")).to_contain_text("Crash (the selected node)")
+    expect(page.get_by_role("dialog", name="Help")).to_contain_text("Crash (selected node)")
 
 
 @pytest.mark.proof
@@ -274,11 +274,11 @@ def test_whoever_may_not_act_is_told_why(stage):
     page, fake = stage(fake)
     page.mouse.click(*box_of(page, "server-4"), button="right")
     entries = page.get_by_role("menuitem")
-    expect(entries.first).to_contain_text("not act on it")
+    expect(entries.first).to_contain_text("you cannot apply actions")
     assert {one.get_attribute("aria-disabled") for one in entries.all()} == {"true"}
     page.keyboard.press("Escape")
     page.mouse.dblclick(*box_of(page, "server-4"))
-    expect(page.locator(".toast.bad")).to_contain_text("not act on it")
+    expect(page.locator(".toast.bad")).to_contain_text("you cannot apply actions")
 
 
 @pytest.mark.proof

@@ -17,7 +17,7 @@ def test_a_request_shows_its_calls_in_the_order_in_which_they_were_made_and_what
     expect(calls.locator("button b")).to_have_text([
         "frontend-0", "search-0", "geo-0", "rate-0", "rates-0", "profile-0", "profiles-0", "recommendation-0", "reservation-0"])
     expect(page.locator(".waterfall li.critical")).to_have_count(6)  # of geo and rate, and of three more, one each is the last to answer
-    expect(page.locator(".waterfall")).to_contain_text("Most of the time went on rate: 13.9 ms.")
+    expect(page.locator(".waterfall")).to_contain_text("Bottleneck: rate (13.9 ms).")
     calls.nth(3).get_by_role("button").click()
     expect(page.locator(".transport-now")).to_contain_text("4.0")
 

@@ -142,5 +142,5 @@ def test_how_a_request_ended_at_its_balancer_is_said(page, site):
       const life = { k: 1, sent_ns: 0, server: null, balancer: 2, done: 4e6, start: null, at_server: null, depart: null };
       return ["ok", "dropped", "lost"].map((outcome) => why({ ...life, outcome }, null));
     }""")
-    assert said[0] == "Answered after 4 ms by the balancer itself, from its cache."
-    assert [sentence.split(" ")[0] for sentence in said[1:]] == ["balancer-2", "balancer-2"]
+    assert said[0] == "Served from the balancer's cache in 4 ms."
+    assert said[1].startswith("Dropped by balancer-2: ") and said[2].startswith("balancer-2 was down ")

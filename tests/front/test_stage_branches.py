@@ -14,7 +14,7 @@ from tests.front.synthetic import S
 PLAIN = {"servers": 4, "rate": 60, "service_s": 0.06, "seconds": 4}
 SLOWER = {"key": "latency_ms.p99", "title": "p99", "unit": "ms", "better": -1, "before": 322.0, "after": 667.0}
 FAILED = {"key": "failed", "title": "Failed", "unit": "", "better": -1, "before": 0, "after": 13}
-SAME = {"key": "ok", "title": "Answered", "unit": "", "better": 1, "before": 90, "after": 90}
+SAME = {"key": "ok", "title": "Succeeded", "unit": "", "better": 1, "before": 90, "after": 90}
 CHANGE = {"from_ns": S, "disturbed": True, "recovered_ns": 700_000_000, "measures": [SLOWER, FAILED, SAME]}
 
 
@@ -40,8 +40,8 @@ def shown(page, site):
 def test_a_branch_shows_what_its_action_changed(shown):
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE)
     table = inspector.get_by_role("table", name="Impact of the action")
-    expect(table.get_by_role("row")).to_have_text(["from 1.000 s onwithout itwith it", "p99322 ms667 ms", "Failed013"])
-    expect(inspector.get_by_text("Time to recover: 700 ms.")).to_be_visible()
+    expect(table.get_by_role("row")).to_have_text(["from 1.000 s onwardswithout actionwith action", "p99322 ms667 ms", "Failed013"])
+    expect(inspector.get_by_text("Time to recovery: 700 ms.")).to_be_visible()
 
 
 def test_it_also_stands_beside_the_node_that_was_hit(shown):
@@ -59,7 +59,7 @@ def test_a_queue_that_keeps_growing_has_no_latency(shown):
     stable = {"key": "stable", "title": "No queue grows without bound", "unit": "yes", "better": 1, "before": True, "after": False}
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE | {"recovered_ns": None, "measures": [stable, SLOWER | {"after": None}]})
     expect(inspector.get_by_role("row", name="p99")).to_have_text("p99322 msunstable")
-    expect(inspector.get_by_text("It had not recovered by the end")).to_be_visible()
+    expect(inspector.get_by_text("The system had not recovered by the end")).to_be_visible()
 
 
 @pytest.mark.proof
@@ -87,9 +87,9 @@ def test_counts_between_two_samples_are_exact_or_say_about(page, site, stride, t
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("run", "short", "words"), [
-    ({"outdated": True, "engine_version": "4", "older": None}, "engine 4", "Engine 4 computed this run."),
+    ({"outdated": True, "engine_version": "4", "older": None}, "engine 4", "This run was computed by engine 4."),
     ({"outdated": False, "engine_version": "5", "older": {"engine_version": "4", "digest": "ab" * 32, "same": False, "measures": [SLOWER]}},
-     "differs from engine 4", "They differ: this is another trace.")])
+     "differs from engine 4", "The traces differ.")])
 def test_the_head_of_an_older_run_leads_to_what_is_old_and_what_is_new(page, site, run, short, words):
     FakeCluster("paxos-duel", **run).open(page, site, t_ns=S)
     page.get_by_role("button", name=short, exact=True).click()

@@ -16,7 +16,7 @@ def stage(page, site):
 
     def open_stage(key, t_ns):
         FakeCluster(key).open(page, site, t_ns=t_ns)
-        expect(page.locator("caption").filter(has_text="Nodes of").first).to_be_attached()
+        expect(page.locator("caption").filter(has_text="Nodes at").first).to_be_attached()
         return page
 
     return open_stage

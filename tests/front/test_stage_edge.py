@@ -156,16 +156,16 @@ def test_a_packet_has_the_name_that_mqtt_gives_it(ask):
         return ask("systems/edge/packets.js", "packetOf", message)["name"]
     assert name("Publish", "reading/d0", {"made_ns": 5}, qos=2, packet=7, dup=True) == "PUBLISH QoS 2 #7 DUP"
     assert name("Pubrel", packet=7) == "PUBREL #7"
-    assert name("Publish", "status/d0", {"online": False}, qos=1) == "will: status/d0"
+    assert name("Publish", "status/d0", {"online": False}, qos=1) == "last will: status/d0"
     assert name("Publish", "status/d0", {"online": True}, qos=1) == "PUBLISH status/d0"
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("at_s", "said", "shown"), [
-    (19, "Data loss: the spool of site-1 is full", ["cut", "spool full", "20 kB/s", "3 of 3 late, up to 1[456] s"]),
-    (4.5, "Healthy: the data of all 6 devices is fresh", ["spool 0 %", "3 devices"]),
-    (6, "Degraded: site-1 is cut off from the region and has not noticed yet", ["cut, unnoticed"]),
-    (39, "the values 19 and 23 are in conflict at site-0, site-1 and cloud-0", ["conflict: 19 ≠ 23"])])
+    (19, "Data loss: the spool of site-1 is full", ["link down", "spool full", "20 kB/s", "3 of 3 stale, up to 1[456] s"]),
+    (4.5, "Healthy: data from all 6 devices is fresh", ["spool 0 %", "3 devices"]),
+    (6, "Degraded: the uplink of site-1 is down, but this has not been detected yet", ["down, undetected"]),
+    (39, "there are conflicting values (19 and 23) at site-0, site-1 and cloud-0", ["conflict: 19 ≠ 23"])])
 def test_sentence_picture_and_screen_reader_follow_an_outage(page, stage, at_s, said, shown):
     stage(OUTAGE, at_s)
     expect(page.locator(".verdict-strip")).to_contain_text(said)
@@ -177,13 +177,13 @@ def test_sentence_picture_and_screen_reader_follow_an_outage(page, stage, at_s, 
 @pytest.mark.quick_rows("line")
 @pytest.mark.parametrize(("document", "at_s", "said", "shown"), [
     (scenario(6, {"devices": {"count": 60, "nodes": 4}, "sites": {"count": 1}, "mqtt": {"connects_per_s": 5}}), 3.1,
-     "44 CONNECTs are queued at site-0; 16 of 60 devices are connected", "44 CONNECTs wait"),
+     "44 CONNECTs are queued at site-0; 16 of 60 devices are connected", "44 CONNECTs queued"),
     (scenario(12, {"devices": {"count": 20, "nodes": 2}, "updates": {"first_share": 0.25, "install_s": 1, "watch_s": 4}},
               (2, "roll_out", "cloud-0", {"breaks": 1})), 5.5, "firmware 2 (wave 1 of 2) has broken 5 of 20 devices", "wave 1 of 2"),
     (scenario(6, {"devices": {"count": 2}, "readings": {"every_s": 1}, "tasks": {"every_s": 1, "place": "cloud"}}), 5,
      "is fresh", "Where the last task ran"),
     (scenario(20, {"devices": {"count": 1}, "readings": {"every_s": 1}, "mqtt": {"keep_alive_s": 4}}, (3, "move", "device-0", {"site": 1})),
-     15, "the cloud lists 1 connected device as offline", "1 will")], ids=["line", "update", "tasks", "will"])
+     15, "the cloud lists 1 connected device as offline", "1 will message")], ids=["line", "update", "tasks", "will"])
 def test_what_else_happens_is_said_and_shown(page, stage, document, at_s, said, shown):
     stage(document, at_s)
     expect(page.locator(".verdict-strip")).to_contain_text(said)
@@ -203,7 +203,7 @@ def test_a_line_across_an_uplink_cuts_it_and_a_double_click_crashes_a_device(pag
     site = box(page, "site-0")
     draw(page, (site["x"], site["y"] - 8), (site["x"] + site["width"], site["y"] - 8))
     assert fake.acts() == [{"kind": "partition", "target": "", "params": {"groups": "region-0|site-0"}}]
-    expect(page.locator(".cut-chip")).to_contain_text("network cut: site-0 ↮ region-0")
+    expect(page.locator(".cut-chip")).to_contain_text("link failure: site-0 ↮ region-0")
     page.wait_for_function("() => window.seen.picture.height === document.querySelector('.lane-canvas').clientHeight")
     device = box(page, "device-3")
     page.locator(".lane-canvas").dblclick(position={"x": device["x"] + device["width"] / 2, "y": device["y"] + device["height"] / 2})
@@ -223,14 +223,14 @@ def test_lanes_are_compared_by_their_data_and_not_by_operations(page, stage):
     page.get_by_role("tab", name="Results").click()
     expect(page.locator(".comparison-verdict")).to_contain_text(re.compile(r"Dropped readings: \d+ in “Small”"))
     expect(page.get_by_role("row", name="Dropped readings").locator(".best")).to_contain_text("best: 0")
-    expect(page.locator(".results")).not_to_contain_text("answered")
+    expect(page.locator(".results")).not_to_contain_text(re.compile("succeeded|successful", re.IGNORECASE))
 
 
 @pytest.mark.proof
 def test_lanes_with_tasks_are_compared_by_how_long_these_take(page, stage):
     lanes = [(place, {"tasks": {"every_s": 1, "place": place}}) for place in ("device", "edge")]
     stage(scenario(3, {"devices": {"count": 1}}), 2.9, lanes=lanes)
-    expect(page.locator(".verdict-strip")).to_contain_text(re.compile(r"Mean time of a task: 500 ms in “device”, 11[23] ms in “edge”\."))
+    expect(page.locator(".verdict-strip")).to_contain_text(re.compile(r"Mean task latency: 500 ms in “device”, 11[23] ms in “edge”\."))
 
 
 @pytest.mark.proof

@@ -50,7 +50,7 @@ def federation(*lanes, actions=(), **config):
 def opened(page, site, stage, t_ns=END, size=(1440, 900)):
     page.set_viewport_size({"width": size[0], "height": size[1]})
     stage.open(page, site, t_ns=t_ns)
-    expect(page.locator("caption", has_text="Nodes of").first).to_be_attached()
+    expect(page.locator("caption", has_text="Nodes at").first).to_be_attached()
     return stage
 
 
@@ -160,9 +160,9 @@ def test_each_lane_reads_the_same_drawing_with_its_own_model(page, site):
 @pytest.mark.proof
 def test_the_picture_is_told_to_a_screen_reader(page, site):
     opened(page, site, federation(**ATTACK))
-    expect(page.locator(".lane tr", has_text="client-0")).to_contain_text("lying")
+    expect(page.locator(".lane tr", has_text="client-0")).to_contain_text("poisoning")
     expect(page.locator(".lane tr", has_text="client-7")).to_contain_text("examples of all digits")
-    expect(page.locator(".lane tr", has_text="client-7")).not_to_contain_text("lying")
+    expect(page.locator(".lane tr", has_text="client-7")).not_to_contain_text("poisoning")
     expect(page.locator(".lane-headline")).to_contain_text("round10 of 10")
 
 
@@ -188,11 +188,11 @@ def test_every_kind_of_trouble_is_told_and_written_on_its_card(page, site):
                        privacy={"protection": "noise", "budget": 30})
     opened(page, site, stage, t_ns=2 * S, size=(390, 844))
     told = " ".join(page.locator(".lane tbody tr td:nth-of-type(1)").all_text_contents())
-    assert all(word in told for word in ("lying", "late", "gave up", "crashed", "paused")), told
+    assert all(word in told for word in ("poisoning", "late", "dropped out", "crashed", "paused")), told
     page.set_viewport_size({"width": 1440, "height": 900})
     page.wait_for_function("() => [...window.drawn.keys()].some((text) => /ε [\\d.]+ of 30/.test(text))")
     written = {text.partition(": ")[2] for text in page.evaluate("() => [...window.drawn.keys()]")}
-    assert {"lying", "late", "gave up", "crashed", "paused"} <= written
+    assert {"poisoning", "late", "dropped out", "crashed", "paused"} <= written
 
 
 @pytest.mark.proof

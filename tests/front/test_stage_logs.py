@@ -137,8 +137,8 @@ def test_an_entry_says_what_it_is_and_leads_to_its_server(page, site, width, hei
     page.set_viewport_size({"width": width, "height": height})
     FakeCluster("raft-log-repair").open(page, site, t_ns=3_000_000_000)
     told = page.get_by_role("list", name="Logs", include_hidden=True)
-    expect(told).to_contain_text("server-0: the last entry is 70, committed up to 66")
-    expect(told).to_contain_text("The logs differ from entry 68 on.")
+    expect(told).to_contain_text("server-0: last entry 70, committed up to 66")
+    expect(told).to_contain_text("The logs diverge at entry 68.")
     for node, words in ((0, r"server-0, entry 68: .*term 1.*\(not committed\)"), (1, r"server-1, entry 68: .*term 4.*\(committed\)")):
         page.mouse.move(*page.evaluate(WHERE, [node, 68]))
         expect(page.locator(".lane-tip")).to_have_text(re.compile(words))
@@ -151,5 +151,5 @@ def test_multi_paxos_shows_its_slots_by_the_same_mark(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("multi-paxos-gap").open(page, site, t_ns=3_500_000_000)
     told = page.get_by_role("list", name="Logs", include_hidden=True)
-    expect(told).to_contain_text("server-0: the last entry is 4, committed up to 2")
-    expect(told).to_contain_text("The logs differ from entry 3 on.")
+    expect(told).to_contain_text("server-0: last entry 4, committed up to 2")
+    expect(told).to_contain_text("The logs diverge at entry 3.")

@@ -37,7 +37,7 @@ def test_a_partition_is_told_by_its_leader_and_its_readers(ask):
 def test_a_partition_that_nobody_leads_shows_the_longest_log_that_is_left(ask):
     (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes(leader=None, isr=[]))
     assert partition["leader"] is None and partition["end"] == 4
-    assert "nobody leads" in ask("systems/replicated_log/marks.js", "partitionWords", partition)
+    assert "no leader" in ask("systems/replicated_log/marks.js", "partitionWords", partition)
 
 
 def test_a_log_of_which_everything_was_old_is_empty_at_its_end(ask):

@@ -21,7 +21,7 @@ def stage(page, site):
     def open_stage(fake=None, **more):
         fake = fake or FakeCluster("paxos-lost-disk", why=WHY)
         fake.open(page, site, **({"t_ns": 250_000_000} | more))
-        expect(page.locator("caption").filter(has_text="Nodes of").first).to_be_attached()
+        expect(page.locator("caption").filter(has_text="Nodes at").first).to_be_attached()
         return page, fake
 
     return open_stage
@@ -34,7 +34,7 @@ def test_a_node_is_told_with_memory_disk_and_since_when(stage):
     inspector = page.get_by_role("complementary", name="Inspector")
     field = inspector.locator(".node-fields > div", has_text="promised")
     expect(field).to_contain_text("on disk")
-    expect(field).to_contain_text("1 of proposer-0")
+    expect(field).to_contain_text("1 from proposer-0")
     field.get_by_role("button", name=re.compile("^since 0.1")).click()
     expect(page.locator(".transport-now")).to_have_text("0.100 s")
 
@@ -44,7 +44,7 @@ def test_double_click_crashes_and_restarts_a_node(stage):
     place = point_on(page, "acceptor-2")
     page.mouse.dblclick(*place)
     expect(page.locator(".toast")).to_contain_text("crashed acceptor-2, at 0.250 s")
-    expect(page.get_by_role("row", name=re.compile("^condition crashed"))).to_be_visible()
+    expect(page.get_by_role("row", name=re.compile("^status crashed"))).to_be_visible()
     page.mouse.dblclick(*place)
     expect(page.locator(".toast")).to_contain_text("restarted acceptor-2")
     assert [action["kind"] for action in fake.acts(2)] == ["crash", "restart"]
@@ -55,9 +55,9 @@ def test_the_menu_of_a_node_takes_texts_and_greys_with_the_reason(stage):
     page, fake = stage()
     page.mouse.click(*point_on(page, "proposer-1"), button="right")
     menu = page.get_by_role("menu")
-    expect(menu.get_by_role("menuitem", name=re.compile("^Restart C"))).to_contain_text("only a crashed node restarts")
-    menu.get_by_role("menuitem", name=re.compile("^Crash at a point")).click()
-    page.get_by_role("combobox", name="Point").select_option(index=0)
+    expect(menu.get_by_role("menuitem", name=re.compile("^Restart C"))).to_contain_text("only a crashed node can be restarted")
+    menu.get_by_role("menuitem", name=re.compile("^Set a crash point")).click()
+    page.get_by_role("combobox", name="Crash point").select_option(index=0)
     page.get_by_role("button", name="Apply").click()
     expect(page.locator(".toast")).to_contain_text("proposer-1 will crash at")
     assert fake.acts()[0]["kind"] == "crash_at" and fake.acts()[0]["params"]["point"]
@@ -68,7 +68,7 @@ def test_a_loop_around_a_node_parts_it_and_the_chip_heals(stage):
     page, fake = stage(FakeCluster("paxos-duel"), t_ns=50_000_000)
     x, y, width, height = box_of(page, "acceptor-0")
     draw(page, (x - 8, y - 8), (x + width + 8, y - 8), (x + width + 8, y + height + 8), (x - 8, y + height + 8), (x - 8, y - 4))
-    expect(page.locator(".cut-chip")).to_contain_text("network cut: ")
+    expect(page.locator(".cut-chip")).to_contain_text("network partition: ")
     cut = fake.acts()[0]
     inside, outside = (group.split(",") for group in cut["params"]["groups"].split("|"))
     assert cut["kind"] == "partition" and "acceptor-0" in inside and "acceptor-0" not in outside
@@ -120,17 +120,17 @@ def test_a_message_can_be_selected_and_dropped(stage):
     page.get_by_role("button", name=re.compile("^acceptor-0 up")).click()
     page.get_by_role("button", name=re.compile("^Prepare proposer-0 to acceptor-0")).click()
     expect(heading).to_have_text("Prepare, proposer-0 to acceptor-0")
-    expect(page.get_by_role("row", name=re.compile("^fate in flight"))).to_be_visible()
+    expect(page.get_by_role("row", name=re.compile("^outcome in flight"))).to_be_visible()
     page.get_by_role("button", name="Actions…").click()
-    page.get_by_role("menuitem", name=re.compile("^Drop it")).click()
-    expect(page.get_by_role("row", name=re.compile("^fate dropped by hand"))).to_be_visible()
+    page.get_by_role("menuitem", name=re.compile("^Drop message")).click()
+    expect(page.get_by_role("row", name=re.compile("^outcome dropped manually"))).to_be_visible()
     assert fake.acts()[0]["kind"] == "drop"
 
 
 @pytest.mark.proof
 def test_a_flag_leads_to_its_moment_its_node_and_why(stage):
     page, fake = stage()
-    flag = page.get_by_role("link", name=re.compile("^Broken at 2.300 s"))
+    flag = page.get_by_role("link", name=re.compile("^Violated at 2.300 s"))
     expect(flag).to_have_attribute("href", re.compile(r"/runs/.*/\?t=2\.3&why=\d+$"))
     flag.click()
     expect(page.locator(".transport-now")).to_have_text("2.300 s")
@@ -156,7 +156,7 @@ def test_the_verdict_is_told_in_words(stage):
     page, _ = stage()
     page.get_by_role("tab", name="Results").click()
     verdict = page.get_by_role("region", name="Verdict")
-    expect(verdict).to_contain_text("Invariant violated: Only a single value is chosen.")
+    expect(verdict).to_contain_text("Invariant violated: Agreement: only a single value is chosen.")
     expect(verdict.get_by_role("listitem").filter(has_text="Reached at")).not_to_have_count(0)
     verdict.get_by_role("button", name="Jump there and explain").click()
     expect(page.get_by_role("region", name="Why?")).to_be_visible()
@@ -171,7 +171,7 @@ def test_the_log_shows_kinds_and_says_why(stage):
     page.get_by_role("button", name="Fields", exact=True).click()
     expect(rows.filter(has_text="promised: ").first).to_be_visible()
     assert rows.count() > before
-    page.get_by_role("searchbox").fill("without its disk")
+    page.get_by_role("searchbox").fill("with an empty disk")
     expect(rows).to_have_count(1)
     rows.hover()
     rows.get_by_role("button", name="Why?").click()
@@ -207,9 +207,9 @@ def test_a_link_to_a_moment_is_told_in_words_when_earlier_segments_come_first(pa
     fake.open(page, site, t_ns=2 * fake.first[0]["window_ns"] + 1)
     expect(page.get_by_role("slider", name="Time")).to_be_visible()
     page.evaluate("() => new Promise((done) => setTimeout(done, 400))")  # behind the timer that waits for rest, in the same queue
-    assert page.locator("caption").filter(has_text="Nodes of").count() == 0
+    assert page.locator("caption").filter(has_text="Nodes at").count() == 0
     send(*late[0])
-    expect(page.locator("caption").filter(has_text="Nodes of")).to_be_attached()
+    expect(page.locator("caption").filter(has_text="Nodes at")).to_be_attached()
 
 
 @pytest.mark.proof
@@ -229,7 +229,7 @@ def test_a_run_is_held_to_the_promises_of_its_own_design_alone(stage):
     page.get_by_role("tab", name="Results").click()
     promises = page.get_by_role("tabpanel").locator(".promises")
     expect(promises).to_contain_text("Single writer: only one NameNode at a time writes the edit log.")
-    expect(promises).not_to_contain_text("lease of a chunk")
+    expect(promises).not_to_contain_text("lease on a chunk")
 
 
 @pytest.mark.proof
@@ -240,7 +240,7 @@ def test_lanes_are_summed_up_by_their_promises(stage):
     page.get_by_role("tab", name="Results").click()
     expect(page.locator(".comparison-verdict")).to_contain_text("Invariant violated in “")
     table = page.get_by_role("region", name="Differences between the lanes")
-    expect(table.get_by_role("row", name=re.compile("^promises broken"))).to_be_visible()
+    expect(table.get_by_role("row", name=re.compile("^invariants violated"))).to_be_visible()
 
 
 @pytest.mark.proof
@@ -259,7 +259,7 @@ def test_nothing_sticks_out_of_the_page(stage, width, height):
 def test_a_slider_cuts_the_network_and_heals_it_first_where_it_is_cut_already(stage):
     page, fake = stage(FakeCluster("raft-first-election"))
     network = page.get_by_role("slider", name="Network")
-    for press, said in (("ArrowRight", "4 | 1"), ("ArrowRight", "3 | 2"), ("Home", "whole")):
+    for press, said in (("ArrowRight", "4 | 1"), ("ArrowRight", "3 | 2"), ("Home", "healthy")):
         network.press(press)
         expect(network).to_have_attribute("aria-valuetext", said)
         expect(network).to_be_enabled()

@@ -21,7 +21,7 @@ def stage(page, site):
     def open_stage(t_s, **options):
         fake = FakeFiles(Files(**options), [LOSE, PART])
         fake.open(page, site, t_ns=round(t_s * 1e9))
-        expect(page.locator("caption").filter(has_text="Nodes of").first).to_be_attached()
+        expect(page.locator("caption").filter(has_text="Nodes at").first).to_be_attached()
         return page, fake
 
     return open_stage
@@ -73,7 +73,7 @@ def test_a_block_is_selected_on_the_picture_and_told_with_all_who_hold_it(stage)
     buttons = page.get_by_role("complementary", name="Inspector").get_by_role("button").filter(has_text="Rack ")
     expect(buttons).to_have_count(len(holders))
     assert {text.split("\n")[0] for text in buttons.all_inner_texts()} == holders
-    expect(page.get_by_role("row", name=re.compile(f"^good replicas {len(holders)}$"))).to_be_visible()
+    expect(page.get_by_role("row", name=re.compile(f"^healthy replicas {len(holders)}$"))).to_be_visible()
     buttons.first.click()
     page.get_by_role("button", name=f"Block {block}", exact=True).click()
     expect(heading(page)).to_have_text(f"Block {block}")
@@ -84,7 +84,7 @@ def test_a_corrupt_block_is_told_and_does_not_count(stage):
     node = next(fake.files.nodes[row["node"]][0] for row in fake.files.changes if row["field"] == "corrupt" and row["value"] == [3])
     page.get_by_role("button", name=re.compile(f"^{node} up")).click()
     page.get_by_role("button", name="Block 3, corrupt").click()
-    expect(page.get_by_role("row", name=re.compile("^corrupt ones 1$"))).to_be_visible()
+    expect(page.get_by_role("row", name=re.compile("^corrupt replicas 1$"))).to_be_visible()
 
 
 @pytest.mark.proof
@@ -94,7 +94,7 @@ def test_a_lost_rack_is_first_not_noticed_then_stale_then_dead(stage):
     track = page.get_by_role("slider", name="Time")
     for at_s, word in ((8.5, "alive"), (14, "stale"), (20, "declared dead")):
         track.click(position={"x": track.bounding_box()["width"] * at_s / 40, "y": 30})
-        expect(page.get_by_role("row", name=re.compile(f"^counts as {word}$"))).to_be_visible()
+        expect(page.get_by_role("row", name=re.compile(f"^considered {word}$"))).to_be_visible()
 
 
 def test_a_cabinet_is_selected_and_its_menu_loses_the_rack(stage):

@@ -54,7 +54,7 @@ def test_the_hunt_is_a_click_away(page, site):
 @pytest.mark.proof
 def test_a_diagram_that_fails_says_so_and_stops_nothing_else(page, site):
     FakeCluster("paxos-duel").open(page, site, t_ns=50_000_000)
-    expect(page.locator("caption").filter(has_text="Nodes of").first).to_be_attached()
+    expect(page.locator("caption").filter(has_text="Nodes at").first).to_be_attached()
     page.evaluate(BREAK)
     page.get_by_role("tab", name="Space-time").click()
     expect(page.get_by_role("alert")).to_have_text("Space-time cannot be shown right now: nothing to draw on")

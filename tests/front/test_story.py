@@ -33,6 +33,11 @@ def stage(page, site):
     return open_stage
 
 
+def next_button(page):
+    """The story's button; the transport bar also has "Next sample" and "Next event"."""
+    return page.get_by_role("region", name="What is happening").get_by_role("button", name="Next")
+
+
 def present(page):
     return page.locator(".story [aria-current=step]")
 
@@ -74,7 +79,7 @@ def test_next_pressed_on_the_way_goes_there_at_once(page, stage):
 def test_who_wants_little_motion_is_taken_to_the_next_beat(page, stage):
     page.emulate_media(reduced_motion="reduce")
     stage()
-    page.get_by_role("button", name="Next").click()
+    next_button(page).click()
     expect(page.locator(".transport-now")).to_have_text("0.500 s")
     expect(present(page)).to_contain_text("All servers are busy.")
 
@@ -83,16 +88,16 @@ def test_who_wants_little_motion_is_taken_to_the_next_beat(page, stage):
 def test_a_pause_ends_the_way_to_the_next_beat(page, stage):
     stage()
     page.get_by_role("combobox", name="Speed").select_option("0.001")
-    page.get_by_role("button", name="Next").click()
+    next_button(page).click()
     page.get_by_role("button", name="Pause").click()
-    expect(page.get_by_role("button", name="Next")).to_be_visible()
+    expect(next_button(page)).to_be_visible()
 
 
 @pytest.mark.proof
 def test_beats_are_marks_on_the_scrubber(page, stage):
     stage()
     marks = page.locator(".story-mark")
-    expect(marks).to_have_text(["1In turn", "2The line grows", "3Your turn"])
+    expect(marks).to_have_text(["1Round robin", "2The queue grows", "3Your turn"])
     marks.nth(1).click()
     expect(page.locator(".transport-now")).to_have_text("1.000 s")
 
@@ -102,7 +107,7 @@ def test_the_last_beat_may_send_the_viewer_back_and_then_tells_no_more_than_is_t
     page.get_by_role("button", name="Crash server-2").click()
     assert fake.asked_for(do="act")[0]["at_ns"] == S // 2 + S // 4
     panel = page.get_by_role("region", name="What is happening")
-    expect(panel.get_by_role("listitem")).to_have_text(["1In turn", "3Your turnDoes it help?"])
+    expect(panel.get_by_role("listitem")).to_have_text(["1Round robin", "3Your turnDoes it help?"])
     panel.get_by_role("button", name="Undo").click()
     expect(panel.get_by_role("listitem")).to_have_count(3)
 
@@ -133,7 +138,7 @@ def test_a_phone_shows_one_beat_at_a_time(page, stage):
     stage(t_ns=S)
     page.set_viewport_size({"width": 390, "height": 844})
     expect(page.get_by_text("server-2 has a long line.")).to_be_in_viewport(ratio=1)
-    expect(page.get_by_role("button", name="Next")).to_be_in_viewport(ratio=1)
+    expect(next_button(page)).to_be_in_viewport(ratio=1)
     expect(page.locator(".story-title").first).to_be_hidden()
 
 

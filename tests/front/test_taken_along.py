@@ -58,7 +58,7 @@ def asked(page, words):
 
 def saved_svg(page) -> xml.Element:
     with page.expect_download() as download:
-        asked(page, "picture (SVG)")
+        asked(page, "image (SVG)")
     assert download.value.suggested_filename.endswith(".svg")
     return xml.fromstring(Path(download.value.path()).read_text(encoding="utf-8"))
 
@@ -95,13 +95,13 @@ def test_the_diagram_is_saved_where_it_is_open(stage):
 
 def test_a_stretch_is_an_animation_of_the_asked_length_whose_pictures_differ(stage):
     page = stage(FakeStage([("", SERVERS)]))
-    asked(page, "animation")
+    asked(page, "clip (GIF)")
     dialog = page.get_by_role("dialog", name="Export a clip")
     for label, value in (("From (s)", "1"), ("To (s)", "3")):
         dialog.get_by_label(label).fill(value)
     dialog.get_by_label("Speed").select_option("1")
     dialog.get_by_label("Width").select_option("480")
-    expect(dialog).to_contain_text("it lasts 2 s, in 25 pictures")
+    expect(dialog).to_contain_text(": 2 s, 25 frames.")
     with page.expect_download() as download:
         dialog.get_by_role("button", name="Save as GIF").click()
     expect(dialog).to_have_count(0)
@@ -116,10 +116,10 @@ def test_a_stretch_is_an_animation_of_the_asked_length_whose_pictures_differ(sta
 @pytest.mark.proof
 def test_what_cannot_be_drawn_is_said_in_the_dialog(stage):
     page = stage(FakeStage([("", SERVERS)]))
-    asked(page, "animation")
+    asked(page, "clip (GIF)")
     dialog = page.get_by_role("dialog", name="Export a clip")
     dialog.get_by_label("Speed").select_option("0.02")
     dialog.get_by_label("From (s)").fill("0")
     dialog.get_by_label("To (s)").fill("4")
     dialog.get_by_role("button", name="Save as GIF").click()
-    expect(dialog.get_by_role("alert")).to_contain_text("This would last 200 s")
+    expect(dialog.get_by_role("alert")).to_contain_text("The clip would last 200 s, but")

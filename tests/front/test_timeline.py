@@ -67,11 +67,11 @@ def test_a_part_never_leaves_the_run_and_keeps_the_moment_that_is_looked_at_in_i
 def test_the_number_that_matters_most_is_named_and_told_at_the_cursor(stage):
     page = stage()
     key = page.locator(".transport-key")
-    expect(key).to_have_text(re.compile(r"^Waiting in queues\s+[1-9]\d*\s*$"))  # before the run is there: 0
+    expect(key).to_have_text(re.compile(r"^Queued requests\s+[1-9]\d*\s*$"))  # before the run is there: 0
     waiting = key.locator("b").inner_text()
     row = page.locator(".facts").get_by_role("row", name=re.compile("^waiting ")).first
     expect(row).to_have_accessible_name(re.compile(rf"\b{waiting}$"))
-    expect(track(page)).to_have_accessible_description(re.compile(rf"^Waiting in queues {waiting}\s*$"))
+    expect(track(page)).to_have_accessible_description(re.compile(rf"^Queued requests {waiting}\s*$"))
 
 
 @pytest.mark.proof
@@ -95,7 +95,7 @@ def test_keys_come_closer_and_lead_back_and_marks_follow(stage):
     marks = page.locator(".story-mark")
     expect(marks).to_have_count(3)
     page.keyboard.press("m")
-    expect(marks).to_have_text(["2The line grows"])
+    expect(marks).to_have_text(["2The queue grows"])
     assert place(page, ".story-mark") == pytest.approx((2.5 - 1.5) / 3, abs=0.01)
     expect(page.locator(".timeline-mark")).to_have_count(0)  # the Actions at 0 s and 5 s
     expect(click_at(page, 0.75)).to_have_text("3.750 s")
@@ -161,5 +161,5 @@ def test_the_help_names_the_keys(stage):
     page = stage()
     page.keyboard.press("?")
     keys = page.locator(".help-keys")
-    for words in ("MZoom in on the time line", "Shift+MZoom out of the time line", "0Time line: the whole run"):
+    for words in ("MZoom in on the timeline", "Shift+MZoom out of the timeline", "0Timeline: show the whole run"):
         expect(keys).to_contain_text(words)
