@@ -51,7 +51,7 @@ def run_and_watch(page: Page, seed: int) -> tuple[float, float]:
     """Milliseconds from pressing Run to the first picture and to the last segment, for 60 s at 5,000 requests/s with a new seed."""
     page.goto("/")
     expect(page.locator(".player")).to_be_visible()
-    button = page.get_by_role("button", name="Run: 200 servers", exact=True)
+    button = page.get_by_role("button", name="Run: Power of two choices across 200 servers", exact=True)
     with_seed(button, seed)
     button.evaluate("button => button.form.addEventListener('submit', () => sessionStorage.setItem('pressed', Date.now()))")
     button.click()

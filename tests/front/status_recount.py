@@ -189,9 +189,9 @@ def calm(reader: Reader, now: State) -> bool:
 
     if reader.system == "federated_learning":
         last = now.of("server")[0]["curve"][-1:]
-        return all(point["round"] == 0 or (min(point["by_label"]) > 0.5 and point["answers"] == len(now.of("client")))
-                   for point in last) and all(
-            node["attack"] == "none" for node in now.of("client")) and now.of("server")[0]["phase"] != "spent"
+        clients = now.of("client")
+        is_learning = all(point["round"] == 0 or (min(point["by_label"]) > 0.5 and point["answers"] == len(clients)) for point in last)
+        return is_learning and all(node["attack"] == "none" for node in clients) and now.of("server")[0]["phase"] != "spent"
     if reader.system == "map_reduce":
         return now.gauges.get("maps_done", 0) == 0 or now.of("client")[0]["outcome"] == "done"
     limits = {"waiting": 10, "lag_age": 2, "under_replicated": 0, "dead_letters": 0, "dropped": 0, "term": 2, "highest": 2,

@@ -56,8 +56,8 @@ def test_where_there_are_too_many_those_in_trouble_are_shown(ask):
     all_well = [{"name": f"t0-{nth}", "leader": 0, "isr": [0, 1], "replicas": [0, 1], "lag": nth} for nth in range(100)]
     all_well[7]["leader"] = None
     all_well[3]["isr"] = [0]
-    assert [partition["name"]
-            for partition in ask("systems/replicated_log/layout.js", "chosen", all_well, 4)] == ["t0-3", "t0-7", "t0-98", "t0-99"]
+    chosen = ask("systems/replicated_log/layout.js", "chosen", all_well, 4)
+    assert [partition["name"] for partition in chosen] == ["t0-3", "t0-7", "t0-98", "t0-99"]
 
 
 @pytest.mark.parametrize("size", [(1074, 645), (364, 505), (528, 590)])
@@ -93,8 +93,7 @@ def test_the_card_of_a_broker_names_its_partitions_and_after_a_crash_those_on_it
 
 def test_the_offset_where_a_row_begins_leaves_room_for_a_reader_that_is_behind(page, ask):
     partition = {"name": "t0-0", "leader": 0, "epoch": 0, "replicas": [0], "isr": [0], "elr": [], "start": 40, "end": 42, "mark": 42,
-                 "lag": 30,
-           "batches": [{"base": 40, "records": 2, "epoch": 0, "kind": ""}], "readers": [{"number": 7, "at": 12}]}
+                 "lag": 30, "batches": [{"base": 40, "records": 2, "epoch": 0, "kind": ""}], "readers": [{"number": 7, "at": 12}]}
     found = page.evaluate("""async (one) => {
       const { drawPartitions } = await import("/static/distviz/systems/replicated_log/marks.js");
       const context = document.createElement("canvas").getContext("2d");

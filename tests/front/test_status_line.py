@@ -106,8 +106,8 @@ def test_a_run_of_an_older_engine_gets_a_true_line(page, site, name, said):
 
 def test_segments_that_have_not_arrived_are_not_taken_for_an_outage(page, site):
     run = recorded(scenario("raft", 4, {"servers": 3}))
-    load(page, site,
-         Recorded(run.run, [b"" if 10 <= number < len(run.payloads) - 1 else payload for number, payload in enumerate(run.payloads)]))
+    arrived = [b"" if 10 <= number < len(run.payloads) - 1 else payload for number, payload in enumerate(run.payloads)]
+    load(page, site, Recorded(run.run, arrived))
     assert lines(page, [4 * S - 1])[0]["tone"] == BLUE
 
 
