@@ -98,7 +98,7 @@ def test_a_crash_after_all_voted_yes_shows_who_is_in_doubt_since_when_and_who_wa
     expect(inspector.get_by_role("button", name=re.compile("^coordinator-1.*crashed$"))).to_be_visible()
     doubtful = inspector.get_by_role("row", name=re.compile(r"^In doubt [1-9]"))
     expect(doubtful).to_be_visible()
-    expect(inspector.get_by_role("row", name=re.compile("^Oldest in-doubt age "))).not_to_contain_text("–")
+    expect(inspector.get_by_role("row", name=re.compile("^Age of oldest in-doubt transaction "))).not_to_contain_text("–")
     expect(inspector.get_by_role("row", name=re.compile("^Waiting for locks [1-9]"))).to_be_visible()
     participant = inspector.get_by_role("button", name=re.compile(r"^participant-\d.*in doubt .* \d\.\d+ s"))
     participant.first.click()

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.test_experiments import result
 
 pytestmark = pytest.mark.proof
-OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served|objective|\bSLO\b|requests", re.IGNORECASE)
+OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served|sustain|objective|\bSLO\b|requests", re.IGNORECASE)
 
 
 def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opened(page):

@@ -9,7 +9,7 @@ ID = "11111111-2222-3333-4444-555555555555"
 CAPACITY = 1000
 STRENGTH = (0.3, 1.0, 0.6, 0.22)
 COUNTED = 38_000
-P99 = "The highest load served is 900 requests/s. At 6 of 8 points Least connections has the lowest p99 latency, significantly below all others."
+P99 = "The highest sustained load is 900 requests/s. At 6 of 8 points Least connections has the lowest p99 latency, significantly below all others."
 
 
 def est(mean: float, half: float | None = None, count: int = SEEDS) -> dict:
@@ -32,7 +32,7 @@ def cell(number: int, at: list[int], load: float, strength: float, done: int = S
         "number": number, "at": at, "servers": servers, "stamp": number + 1, "done": done, "seeds": SEEDS, "stable": stable,
         "unstable": 0 if stable or not done else SEEDS, "requests": COUNTED * done, "warm_up_s": 4.2 if done else None,
         "stability": None if stable or not done else "Unstable: the queues grew with every seed.",
-        "served": stable, "service": None if not done else "Load served." if stable else "Load not served: a queue keeps growing.", "objective": None,
+        "served": stable, "service": None if not done else "Load sustained." if stable else "Load not sustained: a queue keeps growing.", "objective": None,
         "worst": {"seed": 3, "at_ns": 12_345_000_000, "in_system": 61} if done else None,
         **(measures if done else dict.fromkeys(measures)),
     }

@@ -18,8 +18,8 @@ HEADLINES = {
 SENTENCES = {
     "in_flight": [rf"Messages in flight: ({NUMBER})"],
     "in_progress": [rf"Pending operations: ({NUMBER})"],
-    "queued": [rf"in the system, ({NUMBER}) queued", rf"requests/s, ({NUMBER}) queued", rf"with ({NUMBER}) requests queued(?! there)",
-               rf"(?:: |; )({NUMBER}) requests? (?:is|are) queued(?! at)"],
+    "queued": [rf"in the system, ({NUMBER}) queued", rf"requests/s, ({NUMBER}) queued", rf"with ({NUMBER}) requests queued",
+               rf"(?:: |; )({NUMBER}) requests? (?:is|are) queued(?! at| there)"],
     "in_system": [rf"({NUMBER}) in the system"],
     "oldest": [rf"(?:at most|up to|newest reading is) ({NUMBER} (?:s|min|h)) old"],
     "connected": [rf"({NUMBER}) of {NUMBER} devices are connected"],
@@ -78,7 +78,7 @@ def _load_balancer(lane):
     rows = {row[0]: row[2] for row in lane["spoken_rows"] if row[0].startswith("server-")}
     for place, queues in (("card", cards), ("list", lane["listed"]), ("spoken table", rows)):
         yield from ((f"queue of {server}", place, text) for server, text in queues.items() if text)
-    for match in re.finditer(rf"(server-\d+) cannot keep up, with ({NUMBER}) requests queued there and ({NUMBER})", lane["status"]):
+    for match in re.finditer(rf"(server-\d+) cannot keep up: ({NUMBER}) requests are queued there and ({NUMBER})", lane["status"]):
         yield f"queue of {match[1]}", "status", match[2]
         yield "queued", "status", int(value_of(match[2])) + int(value_of(match[3]))
     if rows:

@@ -63,7 +63,7 @@ CASES = {
     "database behind threads": (
         diagram(20, 100, [service("app", work(1), CALL_DB, threads=10, cores=4), DB | {"cores": 1, "read": work(15)["time"]}]),
         18, "failed",
-        rf"Overload: db is saturated; {N} requests are queued at app, whose threads are blocked on it\."),
+        rf"Overload: db is saturated; {N} requests are queued at app, whose threads are blocked on downstream calls\."),
     "slow worker": (
         diagram(20, 50, [JOBS, service("worker", work(40))]), 18, "failed",
         rf"Overload: worker is saturated; {N} messages are queued at jobs\."),
@@ -74,7 +74,7 @@ CASES = {
         diagram(20, 50, [JOBS, service("worker", work(4))], (2, "crash", "worker-0")), 15, "failed", r".*; worker-0 is down\."),
     "function at its limit": (
         diagram(10, 100, [FUNCTION]), 8, "failed",
-        rf"Partial outage: {N} of {N} requests failed in the last 1 s; resize is at its concurrency limit and throttles calls\."),
+        rf"Partial outage: {N} of {N} requests failed in the last 1 s; resize is at its concurrency limit and is throttling calls\."),
     "errors": (
         diagram(10, 100, [service("app", work(1), errors=0.2)]), 8, "unknown",
         rf"Degraded: {N} of {N} requests failed in the last 1 s; calls fail at app\."),

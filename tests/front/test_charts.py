@@ -125,7 +125,7 @@ def test_servers_sort_by_any_column(charts):
 def test_a_comparison_is_summed_up_and_unstable_lanes_get_no_latency(charts):
     page = charts("?lanes=3")
     expect(page.locator(".comparison-verdict")).to_have_text(
-        "“random” (0.16 %) could not serve the load: too many requests failed. “round robin” could not keep up with the load. "
+        "“random” (0.16 %) could not sustain the load: too many requests failed. “round robin” could not keep up with the load. "
         "For the same 19,366 requests “power of two” had a p99 of 41.4 ms."
     )
     row = page.get_by_role("row", name="p99 latency")

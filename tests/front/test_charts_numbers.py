@@ -142,10 +142,10 @@ LANE = """(title, p99, more = {}) => ({ title, summary: { sent: 100, failed: 0, 
         ("[lane('B', 40), lane('A', 10)]", "For the same 100 requests “A” had a p99 of 10 ms, 75 % lower than “B”. No request failed."),
         ("[lane('A', 10), lane('B', 10.05)]", "For the same 100 requests “A” and “B” had almost the same p99, 10 ms. No request failed."),
         ("[lane('A', 10), lane('B', null)]", "“B” could not keep up with the load. For the same 100 requests “A” had a p99 of 10 ms. No request failed."),
-        ("[lane('A', null), lane('B', null)]", "No lane could keep up with the load. No request failed."),
+        ("[lane('A', null), lane('B', null)]", "No configuration could keep up with the load. No request failed."),
         ("[lane('A', 10, {failed: 50, ok: 50}), lane('B', 40)]",
-         "“A” (50 %) could not serve the load: too many requests failed. For the same 100 requests “B” had a p99 of 40 ms."),
-        ("[lane('A', 10, {failed: 50, ok: 50}), lane('B', 10, {failed: 25, ok: 75})]", "No lane served the load. Failed requests: “A” (50 %), “B” (25 %)."),
+         "“A” (50 %) could not sustain the load: too many requests failed. For the same 100 requests “B” had a p99 of 40 ms."),
+        ("[lane('A', 10, {failed: 50, ok: 50}), lane('B', 10, {failed: 25, ok: 75})]", "No configuration sustained the load. Failed requests: “A” (50 %), “B” (25 %)."),
         ("[lane('A', 10, {failed: 9, ok: 91, served: true}), lane('B', 40)]",
          "Failed requests: 9 in “A”, 0 in “B”. For the same 100 requests “A” had a p99 of 10 ms, 75 % lower than “B”."),
         ("[lane('A', 10, {objective: {met: true}}), lane('B', 40, {objective: {met: false}})]",
@@ -161,8 +161,8 @@ def test_the_sentence_says_what_the_numbers_say(ask, lanes, sentence):
 @pytest.mark.parametrize(("stale", "refused", "sentence"), [
     ([0, 94], [69, 0], "Stale reads: 0 in “A”, 94 (30 %) in “B”. Failed or timed out: 69 in “A”, 0 in “B”. "
                        "Successful operations: 31 in “A”, 100 in “B”. The p99 latency is 5 ms in “B”, 75 % lower than in “A”."),
-    ([0, 0], [0, 0], "100 operations succeeded in each lane. The p99 latency is 5 ms in “B”, 75 % lower than in “A”. No invariant violated."),
-    ([0, 0], [100, 100], "Failed or timed out: 100 in “A”, 100 in “B”. No operation succeeded in any lane. No invariant violated."),
+    ([0, 0], [0, 0], "100 operations succeeded in each run. The p99 latency is 5 ms in “B”, 75 % lower than in “A”. No invariant violated."),
+    ([0, 0], [100, 100], "Failed or timed out: 100 in “A”, 100 in “B”. No operation succeeded in any run. No invariant violated."),
 ])
 def test_what_was_answered_wrongly_leads_then_what_was_refused_then_who_was_quick(ask, stale, refused, sentence):
     got = ask(f"""(() => {{

@@ -37,7 +37,7 @@ def test_a_partition_is_told_by_its_leader_and_its_readers(ask):
 def test_a_partition_that_nobody_leads_shows_the_longest_log_that_is_left(ask):
     (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes(leader=None, isr=[]))
     assert partition["leader"] is None and partition["end"] == 4
-    assert "no leader" in ask("systems/replicated_log/marks.js", "partitionWords", partition)
+    assert "no leader" in ask("systems/replicated_log/marks.js", "partitionText", partition)
 
 
 def test_a_log_of_which_everything_was_old_is_empty_at_its_end(ask):
@@ -56,8 +56,8 @@ def test_where_there_are_too_many_those_in_trouble_are_shown(ask):
     all_well = [{"name": f"t0-{nth}", "leader": 0, "isr": [0, 1], "replicas": [0, 1], "lag": nth} for nth in range(100)]
     all_well[7]["leader"] = None
     all_well[3]["isr"] = [0]
-    chosen = ask("systems/replicated_log/layout.js", "chosen", all_well, 4)
-    assert [partition["name"] for partition in chosen] == ["t0-3", "t0-7", "t0-98", "t0-99"]
+    visible = ask("systems/replicated_log/layout.js", "visiblePartitions", all_well, 4)
+    assert [partition["name"] for partition in visible] == ["t0-3", "t0-7", "t0-98", "t0-99"]
 
 
 @pytest.mark.parametrize("size", [(1074, 645), (364, 505), (528, 590)])

@@ -32,7 +32,7 @@ def test_a_queue_that_only_grows_is_told_on_every_tab_and_the_other_choice_is_a_
     site.answer("/compare/made/", lambda _call: told({}))
     for view in ("Topology", "Charts", "Results", "Log"):
         page.get_by_role("tab", name=view, exact=True).click()
-        expect(strip(page)).to_contain_text(re.compile(r"Overload: server-9 cannot keep up, with 1\d\d requests queued there"))
+        expect(strip(page)).to_contain_text(re.compile(r"Overload: server-9 cannot keep up: 1\d\d requests are queued there"))
     strip(page).get_by_role("button", name="Compare with: Peak EWMA").click()
     page.wait_for_url("**/compare/made/?t=30&play=1")
     assert asked == [{"scenario": "one-slow-server", "seed": 1, "lanes": lanes}]

@@ -85,7 +85,7 @@ function summary(lane) {
     latency_ms: { mean: stable ? mean : null, p50: at(0.5), p90: at(0.9), p99: at(0.99), p99_9: at(0.999), max: stable ? mean * 11.3 : null, count: 19000 },
     throughput_per_s: 101.23 - lane, utilisation: 0.7123 + lane / 100, fairness: 0.99931 - lane / 50, span_s: 60, warm_up_s: 0,
     little: { l: 1.23, lambda_per_s: 101.2, w_s: 0.0121, error: 0.0003 }, stable,
-    stability: stable ? "Load served: all queues are stable." : "Unstable: server-0 is given more work than it can do.",
+    stability: stable ? "Load sustained: all queues are stable." : "Unstable: server-0 is given more work than it can do.",
     servers: Array.from({ length: SERVERS }, (_, i) => ({ id: `server-${i}`, sent: 2400 + i * 7, ok: 2390 + i, failed: i, utilisation: 0.7 + i / 50, mean_queue: (9 - i) / 8, max_queue: 3 + i })),
     histogram: { edges_ms, counts: edges_ms.slice(1).map((edge, i) => Math.round(19000 * (Math.exp(-edges_ms[i] / mean) - Math.exp(-edge / mean)))) },
     events: 123456, engine_version: 1, digest: "0123456789abcdef".repeat(4),
