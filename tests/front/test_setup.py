@@ -82,7 +82,7 @@ def test_an_endpoint_of_the_log_can_be_a_class_of_requests(shown):
     choice = page.get_by_label("Endpoint, Request classes 2")
     expect(choice.locator("option")).to_have_text(["all others", "GET /", "POST /orders"])
     choice.select_option("POST /orders")
-    expect(page.get_by_label("Share, Request classes 2")).to_have_text("as logged")
+    expect(page.get_by_label("Weight, Request classes 2")).to_have_text("as logged")
     page.get_by_label("Priority, Request classes 2").fill("3")
     page.get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url("**/runs/1/")
