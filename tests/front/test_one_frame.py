@@ -116,7 +116,9 @@ def test_an_architecture_counts_all_requests_in_progress_and_has_no_times_withou
     page.get_by_role("tab", name="Charts").click()
     expect(page.locator(".chart", has_text="Latency").locator(".chart-blank")).to_contain_text("No data")
     page.get_by_role("tab", name="Results").click()
-    assert page.get_by_role("region", name="By component").locator("tbody td").all_inner_texts()[2:7] == ["–"] * 5
+    cells = page.get_by_role("region", name="By component").locator("tbody td")
+    expect(cells.first).to_be_visible()  # the results view loads on demand
+    assert cells.all_inner_texts()[2:7] == ["–"] * 5
     expect(page.locator(".view-results")).to_contain_text("app is saturated")
     assert {part["worked_ms"] for part in stage.runs.first[0]["summary"]["parts"]} == {None}
 

@@ -81,6 +81,6 @@ def test_the_headline_says_how_far_the_job_is_and_for_whom_it_waits(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("mapreduce-slow-disk").open(page, site, t_ns=35_000_000_000)
     headline = page.locator(".lane-headline")
-    expect(headline).to_contain_text("late")
+    expect(headline).to_contain_text("stragglers")
     rows = dict(row.split("\n") for row in headline.locator("> div").all_inner_texts())
-    assert rows == {"maps": "24 of 24", "reducers": "3 of 4", "speculative attempts": "2", "late": "r3"}
+    assert rows == {"maps": "24 of 24", "reducers": "3 of 4", "speculative attempts": "2", "stragglers": "r3"}
