@@ -11,6 +11,7 @@ from tests.browser.page_api import entry, mark, post
 from tests.front.hands import point_on
 
 CLICKS = 20
+STEADY_LOAD = "Steady load: queueing at 60 % utilisation"
 
 BUSY = {
     "format": "distviz-scenario/1", "system": "load_balancer", "title": "Two thousand in flight", "seed": 1, "duration_s": 60,
@@ -23,10 +24,10 @@ BUSY = {
 def main() -> None:
     with product_page() as page:
         large_run(page)
-        for scenario in ("Paxos: duelling proposers cause a livelock", "Calm"):
+        for scenario in ("Paxos: duelling proposers cause a livelock", STEADY_LOAD):
             opening(page, scenario, known=True)
             opening(page, scenario, known=False)
-        branching(page, "Calm", 30, None)
+        branching(page, STEADY_LOAD, 30, None)
         branching(page, "Paxos: duelling proposers cause a livelock", 1, "acceptor-2")
         branching(page, "Raft: leader in a minority partition", 1, "server-2")
         for measure in (playing, scrubbing):
@@ -50,7 +51,7 @@ def run_and_watch(page: Page, seed: int) -> tuple[float, float]:
     """Milliseconds from pressing Run to the first picture and to the last segment, for 60 s at 5,000 requests/s with a new seed."""
     page.goto("/")
     expect(page.locator(".player")).to_be_visible()
-    button = page.get_by_role("button", name="Run: 200 servers", exact=True)
+    button = page.get_by_role("button", name="Run: Power of two choices across 200 servers", exact=True)
     with_seed(button, seed)
     button.evaluate("button => button.form.addEventListener('submit', () => sessionStorage.setItem('pressed', Date.now()))")
     button.click()
@@ -68,7 +69,7 @@ def large_run(page: Page) -> None:
 
 def opening(page: Page, scenario: str, known: bool) -> None:
     taken = [opened(page, scenario, None if known else seed) for seed in range(CLICKS // 2 + 1)][1:]
-    steps = ", ".join(f"{name} {statistics.median(one[name] for one in taken):.0f} ms" for name in taken[0])
+    steps = ", ".join(f"{name} {statistics.median(timing[name] for timing in taken):.0f} ms" for name in taken[0])
     print(f"{scenario}, {'known' if known else 'new'}, from pressing Run: {steps} (medians of {len(taken)})")
 
 

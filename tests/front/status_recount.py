@@ -82,14 +82,14 @@ class Reader:
         past = {name: [row for row in rows if row["at_ns"] <= t_ns] for name, rows in tables.items()
                 if name in ("joined", "health", "changes", "network", "balancer_changes")}
         if self.system == "load_balancer":
-            nodes = {one["id"]: one | {"role": role} for role in ("server", "balancer") for one in keyframe[f"{role}s"]}
+            nodes = {node["id"]: node | {"role": role} for role in ("server", "balancer") for node in keyframe[f"{role}s"]}
             for role, table in (("server", "changes"), ("balancer", "balancer_changes")):
                 for row in past[table]:
                     name = f"{role}-{row[role]}"
                     nodes[name] = {"id": name, "role": role, "state": row["state"]}
         else:
             listed = [*keyframe["nodes"], *(row["node"] for row in past["joined"])]
-            nodes = {one["id"]: one["fields"] | {"id": one["id"], "role": one["role"], "state": one["state"]} for one in listed}
+            nodes = {node["id"]: node["fields"] | {"id": node["id"], "role": node["role"], "state": node["state"]} for node in listed}
             for row in past["health"]:
                 nodes[row["node"]]["state"] = row["state"]
             for row in past["changes"]:
@@ -189,8 +189,9 @@ def calm(reader: Reader, now: State) -> bool:
 
     if reader.system == "federated_learning":
         last = now.of("server")[0]["curve"][-1:]
-        return all(one["round"] == 0 or (min(one["by_label"]) > 0.5 and one["answers"] == len(now.of("client"))) for one in last) and all(
-            node["attack"] == "none" for node in now.of("client")) and now.of("server")[0]["phase"] != "spent"
+        clients = now.of("client")
+        is_learning = all(point["round"] == 0 or (min(point["by_label"]) > 0.5 and point["answers"] == len(clients)) for point in last)
+        return is_learning and all(node["attack"] == "none" for node in clients) and now.of("server")[0]["phase"] != "spent"
     if reader.system == "map_reduce":
         return now.gauges.get("maps_done", 0) == 0 or now.of("client")[0]["outcome"] == "done"
     limits = {"waiting": 10, "lag_age": 2, "under_replicated": 0, "dead_letters": 0, "dropped": 0, "term": 2, "highest": 2,
@@ -224,7 +225,7 @@ def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], in
         rf"(?:has succeeded|seen a commit|been acknowledged) for {TIME}": silent_for,
         r"(succeeded|a commit|acknowledged) yet": lambda _verb: reader.counts(-1, now.t_ns)[0] == 0,
         rf"been pending for (?:up to )?{TIME}": lambda *time: abs(span_ns(*time) / reader.oldest_pending_ns(now.t_ns) - 1) <= 0.006,
-        r"((?:\w+-\d+(?:, | and )?)+) (?:is|are) (down|paused)": are,
+        r"^(?!the uplinks? of ).*?((?:\w+-\d+(?:, | and )?)+) (?:is|are) (down|paused)": are,
         r"(\d+) nodes are down$": lambda many: count(many) == sum(node["state"] == "down" for node in now.nodes.values()),
         r"(\w+-\d+) is the leader": lambda name: now.nodes[name].get("standing", now.nodes[name].get("phase")) in ("leader", "leading"),
         r"([\d,]+) (?:requests|messages) are queued at ([a-z ]+)(?:,|$)": lambda many, at: now.queued[at.replace(" ", "_")] == count(many),

@@ -28,7 +28,7 @@ def sheet(page, site):
         scenario = {"key": key, "title": key, "text": "", "compare_url": "/compare/new/", "document": document, "nodes": nodes_of(document)}
         given = pages.data(system=system, scenario=scenario, document=document, **more)
         site.answer("/page.html", lambda _one: Answer(pages.html(panel, given)))
-        site.answer("/api/", lambda one: (posted.append(one.json()), told({"url": "/runs/x/"}, 201))[1])
+        site.answer("/api/", lambda request: (posted.append(request.json()), told({"url": "/runs/x/"}, 201))[1])
         site.answer("/runs/x/", lambda _one: Answer(pages.GONE))
         page.goto(f"{site}/page.html")
         expect(page.locator("[data-part]").first).to_be_visible()
@@ -59,7 +59,7 @@ def drag(page, source, target):
     page.mouse.move((x + to_x) / 2, (y + to_y) / 2)
     page.mouse.move(to_x, to_y)
     page.mouse.up()
-    expect(page.get_by_role("status").filter(has_text=f"“{source}” now asks “{target}”.")).to_be_visible()
+    expect(page.get_by_role("status").filter(has_text=f"“{source}” now calls “{target}”.")).to_be_visible()
 
 
 @pytest.mark.proof
@@ -67,18 +67,18 @@ def test_a_whole_architecture_is_drawn_from_an_empty_sheet(sheet):
     page, posted = sheet()
     page.get_by_role("button", name="New diagram").click()
     expect(page.locator("[data-part]")).to_have_count(1)
-    expect(page.get_by_text("Somebody has to answer the clients")).to_be_visible()
+    expect(page.get_by_text("The clients have nothing to call")).to_be_visible()
     for title in ("Load balancer", "Service", "Service", "Cache"):
         page.get_by_role("button", name=f"Add: {title}", exact=True).click()
-    page.get_by_role("button", name="Add: Store", exact=True).drag_to(page.locator(".drawing-sheet"))
-    expect(page.get_by_text("“balancer” leads nowhere yet")).to_be_visible()
+    page.get_by_role("button", name="Add: Database", exact=True).drag_to(page.locator(".drawing-sheet"))
+    expect(page.get_by_text("“balancer” has no target yet")).to_be_visible()
     for source, target in pairwise(("clients", "balancer", "service", "service_2", "cache", "store")):
         drag(page, source, target)
     part(page, "service").click()
     page.get_by_label("Name", exact=True).first.fill("Shop front")
     page.get_by_label("Instances", exact=True).fill("3")
     config = sent(page, posted)
-    parts = {one["name"]: one for one in config["parts"]}
+    parts = {component["name"]: component for component in config["parts"]}
     assert list(parts) == ["clients", "balancer", "shop_front", "service_2", "cache", "store"]
     assert parts["clients"]["asks"][0]["part"] == "balancer"
     assert parts["balancer"]["target"] == "shop_front" and parts["cache"]["target"] == "store"
@@ -90,10 +90,10 @@ def test_a_whole_architecture_is_drawn_from_an_empty_sheet(sheet):
 def test_the_keyboard_connects_removes_and_takes_back(sheet):
     page, _posted = sheet("architecture-three-layers")
     names = page.locator("[data-part]").evaluate_all("(all) => all.map((one) => one.dataset.part)")
-    page.get_by_role("button", name="Add: Store").press("Enter")
+    page.get_by_role("button", name="Add: Database").press("Enter")
     part(page, names[1]).press("Enter")
-    page.get_by_role("button", name="Asks…").press("Enter")
-    expect(page.get_by_role("status").filter(has_text="Choose the part")).to_be_visible()
+    page.get_by_role("button", name="Connect to…").press("Enter")
+    expect(page.get_by_role("status").filter(has_text="Select the component")).to_be_visible()
     part(page, names[0]).press("Enter")
     expect(page.get_by_text("Clients only send requests and cannot be called.")).to_be_visible()
     part(page, names[1]).press("Delete")
@@ -109,9 +109,9 @@ def test_the_keyboard_connects_removes_and_takes_back(sheet):
 def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
     page, posted = sheet()
     page.get_by_role("button", name="New diagram").click()
-    page.get_by_role("button", name="Add: Store").click()
-    page.get_by_role("button", name="clients asks store").first.press("Enter")
-    timeout = page.get_by_label("Time-out", exact=True)
+    page.get_by_role("button", name="Add: Database").click()
+    page.get_by_role("button", name="clients calls store").first.press("Enter")
+    timeout = page.get_by_label("Timeout", exact=True)
     timeout.fill("250")
     timeout.press("Control+z")
     expect(timeout).to_have_value("1000")
@@ -123,7 +123,7 @@ def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
 @pytest.mark.proof
 def test_a_threat_is_chosen_beside_the_drawing(sheet):
     page, posted = sheet()
-    stolen = page.locator("fieldset", has=page.locator("legend", has_text="Token theft: expiry versus revocation")).last
+    stolen = page.locator("fieldset", has=page.locator("legend", has_text="Stolen tokens")).last
     stolen.get_by_label("Attacking clients", exact=True).fill("customers")
     assert sent(page, posted)["threats"]["stolen"]["thieves"] == "customers"
 
@@ -156,7 +156,7 @@ def test_a_lane_of_a_comparison_sends_the_threat_that_followed_a_new_name(sheet)
     lane.get_by_label("Name", exact=True).first.fill("buyers")
     page.get_by_role("button", name="Start the comparison").click()
     page.wait_for_url("**/runs/x/")
-    first, second = (one["config"] for one in posted[0]["lanes"])
+    first, second = (lane["config"] for lane in posted[0]["lanes"])
     assert "threats" not in first and second["threats"]["stolen"]["thieves"] == "buyers"
 
 
@@ -164,13 +164,13 @@ def test_a_lane_of_a_comparison_sends_the_threat_that_followed_a_new_name(sheet)
 def test_steps_are_nested_and_a_slip_is_named_wherever_it_is(sheet):
     page, posted = sheet()
     part(page, "mailer").click()
-    page.get_by_role("button", name="Add: Together").click()
-    page.get_by_text("Together", exact=True).first.click()
+    page.get_by_role("button", name="Add: Parallel").click()
+    page.get_by_text("Parallel", exact=True).first.click()
     page.get_by_role("button", name="Add a branch").click()
     branch = page.get_by_role("group", name="Branch 1")
     branch.get_by_role("button", name="Add: Call").click()
     branch.get_by_text("Call", exact=True).first.click()
-    branch.get_by_label("Part", exact=True).select_option("products")
+    branch.get_by_label("Component", exact=True).select_option("products")
     branch.get_by_label("Endpoint", exact=True).select_option("write")
     page.get_by_label("Instances", exact=True).fill("0")
     part(page, "payment").click()
@@ -178,7 +178,7 @@ def test_steps_are_nested_and_a_slip_is_named_wherever_it_is(sheet):
     alert = page.get_by_role("alert").filter(has_text="mailer, Instances: This must be at least 1.")
     alert.get_by_role("button", name="mailer").click()
     page.get_by_label("Instances", exact=True).fill("2")
-    mailer = next(one for one in sent(page, posted)["parts"] if one["name"] == "mailer")
+    mailer = next(component for component in sent(page, posted)["parts"] if component["name"] == "mailer")
     ((call,),) = mailer["endpoints"][0]["steps"][-1]["branches"]
     assert (call["part"], call["endpoint"], mailer["instances"]) == ("products", "write", 2)
 
@@ -191,9 +191,9 @@ def test_a_lane_of_a_comparison_is_drawn_otherwise_with_its_links(sheet):
     lane.locator('[data-part="mails"]').press("Delete")
     page.get_by_role("button", name="Start the comparison").click()
     page.wait_for_url("**/runs/x/")
-    first, second = ({one["target"] for one in lane["config"]["links"]} for lane in posted[0]["lanes"])
+    first, second = ({link["target"] for link in lane["config"]["links"]} for lane in posted[0]["lanes"])
     assert first - second == {"mails", "mailer"}
-    assert "mails" not in {one["name"] for one in posted[0]["lanes"][1]["config"]["parts"]}
+    assert "mails" not in {component["name"] for component in posted[0]["lanes"][1]["config"]["parts"]}
 
 
 SMALL = {
@@ -224,20 +224,20 @@ def edit(page, site):
 
 def named(drawing, name):
     """A part."""
-    return next(one for one in drawing["parts"] if one["name"] == name)
+    return next(component for component in drawing["parts"] if component["name"] == name)
 
 
 def test_a_removed_part_takes_along_what_led_to_it(edit):
     left = edit("remove", "store")
     assert [step["do"] for step in named(left, "shop")["endpoints"][0]["steps"]] == ["work", "saga"]
-    assert [one["part"] for one in named(left, "shop")["endpoints"][0]["steps"][1]["steps"]] == ["bank"]
+    assert [step["part"] for step in named(left, "shop")["endpoints"][0]["steps"][1]["steps"]] == ["bank"]
     assert left["links"] == SMALL["links"][1:] and left["actions"] == SMALL["actions"][1:]
     assert named(edit("remove", "shop"), "door")["target"] == ""
 
 
 def test_a_new_name_holds_wherever_a_part_or_an_endpoint_is_spoken_of(edit):
     now = edit("rename", "shop", "kiosk")
-    assert named(now, "door")["target"] == "kiosk" and {one["source"] for one in now["links"]} == {"kiosk"}
+    assert named(now, "door")["target"] == "kiosk" and {link["source"] for link in now["links"]} == {"kiosk"}
     assert now["actions"][1]["params"]["groups"] == "kiosk-0|bank-0"
     now = edit("renameEndpoint", "shop", 0, "order")
     assert named(now, "people")["asks"][0]["endpoint"] == "order" and named(now, "shop")["endpoints"][0]["name"] == "order"
@@ -247,7 +247,8 @@ def test_a_new_name_holds_wherever_a_part_or_an_endpoint_is_spoken_of(edit):
 
 def test_every_threat_follows_a_renamed_part_and_ends_with_a_removed_one(edit):
     def naming(name):
-        return {key: {field: name if value == "" else value for field, value in one.items()} for key, one in Threats().model_dump().items()}
+        return {key: {field: name if value == "" else value for field, value in threat.items()}
+                for key, threat in Threats().model_dump().items()}
 
     drawing = SMALL | {"threats": naming("store")}
     assert edit("rename", "store", "ledger", drawing=drawing)["threats"] == naming("ledger")
@@ -272,13 +273,13 @@ def test_a_connection_is_made_as_its_part_asks_and_goes_without_a_trace(edit):
     assert named(now, "bank")["endpoints"][0]["steps"] == [{"do": "call", "part": "store"}]
     assert edit("disconnect", "bank", "store", drawing=now) == SMALL
     assert named(edit("connect", "door", "bank"), "door")["target"] == "bank"
-    assert [one["part"] for one in named(edit("connect", "people", "bank"), "people")["asks"]] == ["door", "bank"]
+    assert [call["part"] for call in named(edit("connect", "people", "bank"), "people")["asks"]] == ["door", "bank"]
     assert edit("connect", "shop", "store") == SMALL
 
 
 @pytest.mark.parametrize(("source", "target", "why"), [
-    ("shop", "shop", "itself"), ("store", "shop", "asks nobody"), ("shop", "people", "Nobody asks clients"), ("bank", "door", "for ever"),
-    ("shop", "store", "^$")])
+    ("shop", "shop", "itself"), ("store", "shop", "cannot call other components"), ("shop", "people", "cannot be called"),
+    ("bank", "door", "circular dependency"), ("shop", "store", "^$")])
 def test_what_cannot_be_connected_says_why(edit, source, target, why):
     assert re.search(why, edit("connectionError", source, target))
 
@@ -291,7 +292,7 @@ def test_a_function_takes_the_limits_of_a_provider_with_one_choice(sheet):
     expect(provider).to_have_value("")
     provider.select_option("Azure Functions, Consumption plan, HTTP")
     expect(provider).to_have_value("azure_functions")
-    expect(page.get_by_text("One more instance a second")).to_be_visible()
+    expect(page.get_by_text("Adds one instance per second")).to_be_visible()
     function = sent(page, posted)["parts"][1]
     assert (function["name"], function["concurrency"], function["limit"], function["wait_s"]) == ("thumbnails", 100, 200, 230)
     assert function["steps"][0]["time"]["mean_ms"] == 400 and "rate_per_s" not in function

@@ -20,11 +20,11 @@ def asked(page, site, stage):
     """Opens the stage of a private Run at 1.5 s; the changes that are asked for."""
     changes = []
 
-    def answer(one):
-        if one.method != "PATCH":
-            return stage._rest(one)
-        changes.append((one.path, one.json()))
-        return told({**stage.first[0], **one.json()})
+    def answer(request):
+        if request.method != "PATCH":
+            return stage._rest(request)
+        changes.append((request.path, request.json()))
+        return told({**stage.first[0], **request.json()})
 
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     stage.open(page, site, t_ns=1_500_000_000)
@@ -48,14 +48,14 @@ def test_the_keys_share_and_copy(page, asked):
     expect(page.get_by_text("Currently only you can open it.")).to_be_visible()
     assert asked == []
     page.keyboard.press("Shift+Y")
-    expect(page.get_by_text("Anyone with the link can now see this run.")).to_be_visible()
+    expect(page.get_by_text("Anyone with the link can now view this run.")).to_be_visible()
     assert len(asked) == 1
 
 
 def test_the_dialog_has_the_html_of_a_frame(page, site, stage, asked):
     page.get_by_role("button", name="More ways to share").click()
     code = page.get_by_role("textbox", name="Embed code").input_value()
-    assert f'src="{site}/embed/runs/{stage.first[0]["id"]}/?t=1.5"' in code and 'title="One slow server"' in code
+    assert f'src="{site}/embed/runs/{stage.first[0]["id"]}/?t=1.5"' in code and 'title="Round robin with one slow server"' in code
     page.get_by_role("button", name="Share with anyone who has the link").click()
     expect(page.get_by_text("Anyone with the link can open it.")).to_be_visible()
     assert [change for _url, change in asked] == [{"visibility": "unlisted"}]
@@ -67,15 +67,15 @@ def test_where_only_this_computer_reaches_the_server_a_file_is_offered(page, sit
     stage.open(page, site, t_ns=0, loopback=True)
     asked = []
 
-    def answer(one):
-        asked.append(one.path.rpartition("/")[2])
+    def answer(request):
+        asked.append(request.path.rpartition("/")[2])
         if len(asked) == 1:
             return told({"error": "It has a log.", "field": "confirm"}, 409)
         return told({"error": "Too long.", "field": "run"}, 413)
 
     site.answer("/api/.*file.html", answer)
     page.get_by_role("button", name="Share this", exact=True).click()
-    expect(page.get_by_text("Only this computer can reach this server")).to_be_visible()
+    expect(page.get_by_text("This server is only reachable from this computer")).to_be_visible()
     expect(page.get_by_role("textbox", name="Embed code")).to_have_count(0)
     page.once("dialog", lambda dialog: dialog.accept() if sure else dialog.dismiss())
     page.get_by_role("button", name="Save as a single HTML file").click()

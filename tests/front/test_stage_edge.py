@@ -99,7 +99,7 @@ def test_data_is_fresh_while_it_is_no_older_than_devices_and_summaries_make_it(a
 
 def test_every_device_of_a_batch_has_the_grade_of_the_nearest_one_that_is_known(ask):
     def grades(heard_s, devices, at_s):
-        return ask("systems/edge/ages.js", "gradesOf", [one * S for one in heard_s], devices, at_s * S, BOUNDS)
+        return ask("systems/edge/ages.js", "gradesOf", [second * S for second in heard_s], devices, at_s * S, BOUNDS)
     assert grades([100, 800, 950, 990], 4, 1000) == [1, 1, 1, 1, 0]
     assert grades([1, 1, 1, 1, 995, 996, 997, 998, 999], 201, 1000) == [113, 0, 0, 88, 0]
     assert grades([0], 1, 10) == [0, 0, 0, 0, 1], "its first reading is not due yet"
@@ -110,7 +110,7 @@ def test_a_batch_shows_as_many_broken_and_unconnected_devices_as_it_has(ask):
     runs = ask("systems/edge/devices.js", "runsOf", [90, 0, 0, 10, 0], {"connected": 80, "broken": 4, "installing": 6, "updated": 30})
     dots = [(run["grade"], run["hollow"], run["update"]) for run in runs for _ in range(run["count"])]
     assert len(dots) == 100 and sum(hollow for _, hollow, _ in dots) == 20
-    assert [sum(update == one for *_, update in dots) for one in ("broken", "installing", "updated")] == [4, 6, 26]
+    assert [sum(update == status for *_, update in dots) for status in ("broken", "installing", "updated")] == [4, 6, 26]
     assert [grade for grade, *_ in dots] == [3] * 10 + [0] * 90
 
 
@@ -126,9 +126,9 @@ def test_nothing_covers_anything_from_one_device_to_ten_thousand(page, ask):
     fleets = [(1, 1, 1), (3, 20, 1), (1, 60, 17), (20, 3, 167), (50, 4, 50), (2, 100, 500)]
     for fleet, (width, height) in itertools.product(fleets, (DESK, PHONE, SMALL_LANE)):
         plan = page.evaluate(PLACED, [*fleet, width, height])
-        boxes = [one for one in (plan["key"], plan["panel"], plan["cloud"], plan["region"], *plan["sites"], *plan["fields"]) if one]
+        boxes = [area for area in (plan["key"], plan["panel"], plan["cloud"], plan["region"], *plan["sites"], *plan["fields"]) if area]
         assert all(apart(a, b) for some in (boxes, plan["seats"]) for a, b in itertools.combinations(some, 2)), (fleet, width)
-        assert all(within(one, {"x": 0, "y": 0, "width": width, "height": height}) for one in boxes), (fleet, width)
+        assert all(within(area, {"x": 0, "y": 0, "width": width, "height": height}) for area in boxes), (fleet, width)
         assert all(within(seat, plan["fields"][-1]) for seat in plan["seats"]), (fleet, width)
 
 
@@ -156,34 +156,34 @@ def test_a_packet_has_the_name_that_mqtt_gives_it(ask):
         return ask("systems/edge/packets.js", "packetOf", message)["name"]
     assert name("Publish", "reading/d0", {"made_ns": 5}, qos=2, packet=7, dup=True) == "PUBLISH QoS 2 #7 DUP"
     assert name("Pubrel", packet=7) == "PUBREL #7"
-    assert name("Publish", "status/d0", {"online": False}, qos=1) == "will: status/d0"
+    assert name("Publish", "status/d0", {"online": False}, qos=1) == "last will: status/d0"
     assert name("Publish", "status/d0", {"online": True}, qos=1) == "PUBLISH status/d0"
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("at_s", "said", "shown"), [
-    (19, "Data loss: the spool of site-1 is full", ["cut", "spool full", "20 kB/s", "3 of 3 late, up to 1[456] s"]),
-    (4.5, "Healthy: the data of all 6 devices is fresh", ["spool 0 %", "3 devices"]),
-    (6, "Degraded: site-1 is cut off from the region and has not noticed yet", ["cut, unnoticed"]),
-    (39, "the values 19 and 23 are in conflict at site-0, site-1 and cloud-0", ["conflict: 19 ≠ 23"])])
+    (19, "Data loss: the spool of site-1 is full", ["link down", "spool full", "20 kB/s", "3 of 3 stale, up to 1[456] s"]),
+    (4.5, "Healthy: data from all 6 devices is fresh", ["spool 0 %", "3 devices"]),
+    (6, "Degraded: the uplink of site-1 is down, but this has not been detected yet", ["down, undetected"]),
+    (39, "there are conflicting values (19 and 23) at site-0, site-1 and cloud-0", ["conflict: 19 ≠ 23"])])
 def test_sentence_picture_and_screen_reader_follow_an_outage(page, stage, at_s, said, shown):
     stage(OUTAGE, at_s)
     expect(page.locator(".verdict-strip")).to_contain_text(said)
     expect(page.locator(".lane [aria-live]")).to_contain_text(said)
     found = written(page)
-    assert all(any(re.fullmatch(one, text) for text in found) for one in shown), found
+    assert all(any(re.fullmatch(pattern, text) for text in found) for pattern in shown), found
 
 
 @pytest.mark.quick_rows("line")
 @pytest.mark.parametrize(("document", "at_s", "said", "shown"), [
     (scenario(6, {"devices": {"count": 60, "nodes": 4}, "sites": {"count": 1}, "mqtt": {"connects_per_s": 5}}), 3.1,
-     "44 CONNECTs are queued at site-0; 16 of 60 devices are connected", "44 CONNECTs wait"),
+     "44 CONNECTs are queued at site-0; 16 of 60 devices are connected", "44 CONNECTs queued"),
     (scenario(12, {"devices": {"count": 20, "nodes": 2}, "updates": {"first_share": 0.25, "install_s": 1, "watch_s": 4}},
               (2, "roll_out", "cloud-0", {"breaks": 1})), 5.5, "firmware 2 (wave 1 of 2) has broken 5 of 20 devices", "wave 1 of 2"),
     (scenario(6, {"devices": {"count": 2}, "readings": {"every_s": 1}, "tasks": {"every_s": 1, "place": "cloud"}}), 5,
      "is fresh", "Where the last task ran"),
     (scenario(20, {"devices": {"count": 1}, "readings": {"every_s": 1}, "mqtt": {"keep_alive_s": 4}}, (3, "move", "device-0", {"site": 1})),
-     15, "the cloud lists 1 connected device as offline", "1 will")], ids=["line", "update", "tasks", "will"])
+     15, "the cloud lists 1 connected device as offline", "1 will message")], ids=["line", "update", "tasks", "will"])
 def test_what_else_happens_is_said_and_shown(page, stage, document, at_s, said, shown):
     stage(document, at_s)
     expect(page.locator(".verdict-strip")).to_contain_text(said)
@@ -203,7 +203,7 @@ def test_a_line_across_an_uplink_cuts_it_and_a_double_click_crashes_a_device(pag
     site = box(page, "site-0")
     draw(page, (site["x"], site["y"] - 8), (site["x"] + site["width"], site["y"] - 8))
     assert fake.acts() == [{"kind": "partition", "target": "", "params": {"groups": "region-0|site-0"}}]
-    expect(page.locator(".cut-chip")).to_contain_text("network cut: site-0 ↮ region-0")
+    expect(page.locator(".cut-chip")).to_contain_text("link failure: site-0 ↮ region-0")
     page.wait_for_function("() => window.seen.picture.height === document.querySelector('.lane-canvas').clientHeight")
     device = box(page, "device-3")
     page.locator(".lane-canvas").dblclick(position={"x": device["x"] + device["width"] / 2, "y": device["y"] + device["height"] / 2})
@@ -223,14 +223,14 @@ def test_lanes_are_compared_by_their_data_and_not_by_operations(page, stage):
     page.get_by_role("tab", name="Results").click()
     expect(page.locator(".comparison-verdict")).to_contain_text(re.compile(r"Dropped readings: \d+ in “Small”"))
     expect(page.get_by_role("row", name="Dropped readings").locator(".best")).to_contain_text("best: 0")
-    expect(page.locator(".results")).not_to_contain_text("answered")
+    expect(page.locator(".results")).not_to_contain_text(re.compile("succeeded|successful", re.IGNORECASE))
 
 
 @pytest.mark.proof
 def test_lanes_with_tasks_are_compared_by_how_long_these_take(page, stage):
     lanes = [(place, {"tasks": {"every_s": 1, "place": place}}) for place in ("device", "edge")]
     stage(scenario(3, {"devices": {"count": 1}}), 2.9, lanes=lanes)
-    expect(page.locator(".verdict-strip")).to_contain_text(re.compile(r"Mean time of a task: 500 ms in “device”, 11[23] ms in “edge”\."))
+    expect(page.locator(".verdict-strip")).to_contain_text(re.compile(r"Mean task latency: 500 ms in “device”, 11[23] ms in “edge”\."))
 
 
 @pytest.mark.proof
