@@ -169,6 +169,8 @@ def unused_imports(source: str) -> list[str]:
                     imported[(one.asname or one.name).split(".")[0]] = node.lineno
     used = {node.id for node in nodes(source) if isinstance(node, ast.Name)}
     texts = {node.value for node in nodes(source) if isinstance(node, ast.Constant) and isinstance(node.value, str)}
+    unions = [text for text in texts if re.fullmatch(r"[\w.]+(\[[\w., |]+\])?( \| [\w.]+(\[[\w., |]+\])?)*", text)]  # quoted annotations
+    texts |= {word for text in unions for word in re.findall(r"\w+", text)}
     marked = {number for number, line in enumerate(source.splitlines(), 1) if "# noqa: F401" in line}
     return [f"{one} (line {line})" for one, line in imported.items() if one not in used | texts and line not in marked]
 

@@ -144,7 +144,7 @@ def test_a_crash_at_a_point_is_told_by_the_event_in_which_it_happened():
     do(after(run, 2), "peer-0", "keep", value="y")
     found = answers(after(run, 5))
     sentences = [template.format(**values) for reason in found.why(find(found, "peer-0", "keep")) for template, values in reason.said]
-    assert "peer-0 crashed at the point told_one." in sentences
+    assert "peer-0 crashed at crash point told_one." in sentences
 
 
 def test_every_sentence_can_be_said():

@@ -200,9 +200,9 @@ def test_a_reserved_name_is_refused_wherever_it_is_used(name):
     ({"begin": "self.role = 'follower'"}, "Mine.role is reserved"),
     ({"tick": "self.role = 'leader'"}, "Mine.role is reserved"),
     ({"bases": (Node, type("Mixin", (), {"state": "idle"}))}, "Mine.state is reserved"),
-    ({"begin": "self.clock = 0", "tick": "self.clock()"}, "Mine.clock hides the method"),
-    ({"begin": "self.send = True", "tick": "self.broadcast(Data(1), ['peer-1'])"}, "Mine.send hides the method"),
-    ({"note": "text", "tick": "self.note('Hello.')"}, "Mine.note hides the method"),
+    ({"begin": "self.clock = 0", "tick": "self.clock()"}, "The field Mine.clock shadows a method"),
+    ({"begin": "self.send = True", "tick": "self.broadcast(Data(1), ['peer-1'])"}, "The field Mine.send shadows a method"),
+    ({"note": "text", "tick": "self.note('Hello.')"}, "The field Mine.note shadows a method"),
     ({"durable": "ticks", "tick": "self.persist()"}, "Mine.durable must be a tuple"),
     ({"durable": ("term",), "term": 0, "tick": "self.persist()"}, "Mine.term is persisted but is not a field"),
 ])
@@ -226,19 +226,19 @@ def test_an_ordinary_error_stays_what_it_is():
     ("Box()", "a value of type Box"), ("b'x'", "a value of type bytes"),
 ])
 def test_a_value_that_cannot_be_recorded_is_refused(value, said, where, keep):
-    assert refusal(keep=keep, **{where: f"self.x = {value}"}).startswith(f"Mine.x holds {said}")
+    assert refusal(keep=keep, **{where: f"self.x = {value}"}).startswith(f"Mine.x contains {said}")
 
 
 @pytest.mark.parametrize(("begin", "tick", "said"), [
-    ("self.x = tuple(range(9))", "self.x += ([],)", "Mine.x holds a list"),
-    ("self.x = Log(range(9))", "self.x = self.x.plus([{1}])", "Mine.x holds a set"),
-    ("self.x = {1: 1, 2: 2}", "self.x = self.x | {3: []}", "Mine.x holds a list"),
-    ("self.x = frozenset()", "self.x = set()", "Mine.x holds a set"),
-    ("self.x = float('inf')", "self.x = 1.5", "Mine.x holds inf"),  # the restart changes it back
-    ("pass", "self.send('peer-1', Data((1, [2])))", "Data.body holds a list"),
-    ("pass", "self.note('{who}', who={1})", "Mine.note(who) holds a set"),
-    ("pass", "self.invoke('write', 'x', [1])", "Mine.invoke(value) holds a list"),
-    ("pass", "self.complete(self.invoke('read'), 'ok', [1])", "Mine.complete(result) holds a list"),
+    ("self.x = tuple(range(9))", "self.x += ([],)", "Mine.x contains a list"),
+    ("self.x = Log(range(9))", "self.x = self.x.plus([{1}])", "Mine.x contains a set"),
+    ("self.x = {1: 1, 2: 2}", "self.x = self.x | {3: []}", "Mine.x contains a list"),
+    ("self.x = frozenset()", "self.x = set()", "Mine.x contains a set"),
+    ("self.x = float('inf')", "self.x = 1.5", "Mine.x contains inf"),  # the restart changes it back
+    ("pass", "self.send('peer-1', Data((1, [2])))", "Data.body contains a list"),
+    ("pass", "self.note('{who}', who={1})", "Mine.note(who) contains a set"),
+    ("pass", "self.invoke('write', 'x', [1])", "Mine.invoke(value) contains a list"),
+    ("pass", "self.complete(self.invoke('read'), 'ok', [1])", "Mine.complete(result) contains a list"),
 ])
 def test_such_a_value_is_refused_wherever_it_appears(begin, tick, said):
     assert refusal(begin=begin, tick=tick, keep=False).startswith(said)
@@ -260,7 +260,7 @@ def test_such_a_value_is_refused_wherever_it_appears(begin, tick, said):
     ("self.x = {}", "self.x[1] = 1; self.reach(toys.POINT, 1.0)"),
 ])
 def test_a_change_in_place_is_refused(begin, tick, keep):
-    assert refusal(begin=begin, tick=tick, keep=keep) == "Mine.x was changed in place: assign a new value to the field instead."
+    assert refusal(begin=begin, tick=tick, keep=keep) == "Mine.x was mutated in place: assign a new value to the field instead."
 
 
 @pytest.mark.parametrize("parts", [
@@ -270,12 +270,12 @@ def test_a_change_in_place_is_refused(begin, tick, keep):
     {"begin": "self._x = SHARED_LIST", "tick": "self._x.append(1)"},
 ])
 def test_a_private_field_may_not_change_in_place_where_that_would_go_unnoticed(parts):
-    assert refusal(**parts).startswith("Mine._x was changed in place")
+    assert refusal(**parts).startswith("Mine._x was mutated in place")
 
 
 def test_a_custom_action_is_checked_too():
     run = start("self.x = {}", do_put=lambda self: self.x.update(a=1))
-    with pytest.raises(NodeError, match=r"Mine\.x was changed in place"):
+    with pytest.raises(NodeError, match=r"Mine\.x was mutated in place"):
         run.cluster.own_action(run.cluster.ordered[0], "put", {})
 
 
@@ -286,7 +286,7 @@ def test_a_custom_action_is_checked_too():
 def test_a_class_attribute_that_changes_is_refused_in_this_run_and_the_next(first, tick):
     run = start(tick=tick, x=first())
     for attempt in (lambda: survive(run), lambda: survive(again(run.facts))):
-        with pytest.raises(NodeError, match=r"Mine\.x is a class attribute that was changed"):
+        with pytest.raises(NodeError, match=r"The class attribute Mine\.x was modified"):
             attempt()
 
 

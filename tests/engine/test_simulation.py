@@ -75,7 +75,7 @@ def test_params_are_filled_in_and_checked():
         ({"factor": 11}, "params.factor", "factor must be a number from 0.5 to 10."),
         ({"factor": True}, "params.factor", "factor must be a number from 0.5 to 10."),
         ({"factor": float("nan")}, "params.factor", "factor must be a number from 0.5 to 10."),
-        ({"times": 1.5}, "params.times", "times must be a whole number from 1 to 3."),
+        ({"times": 1.5}, "params.times", "times must be an integer from 1 to 3."),
         ({"speed": 1}, "params.speed", "slow takes no speed; it takes: factor, times."),
     ):
         with pytest.raises(ActionRefused) as refused:

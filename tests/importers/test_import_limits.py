@@ -169,7 +169,7 @@ def test_millions_of_empty_objects_are_refused_before_they_are_parsed():
     ("MAX_CONTAINERS", "[" + "[]," * 20 + "0]", "10 JSON objects"), ("MAX_VALUES", "[" + "0," * 20 + "0]", "10 JSON values"),
     ("MAX_DOCUMENTS", "0 " * 20, "10 JSON documents"),
     ("MAX_SAMPLES", json.dumps([record for at in range(1, 5) for record in (span(1, trace=at), span(2, 1, f"s{at}", trace=at))]),
-     "exceed 10"),
+     "exceeds 10"),
 ], ids=lambda value: value[:14])
 def test_the_structure_of_an_export_is_limited(monkeypatch, limit, text, message):
     monkeypatch.setattr(limits, limit, 10)

@@ -34,6 +34,8 @@ NO_BUCKETS = np.zeros((3, 0), np.int64)
 
 
 class Cells(Protocol):
+    """The kernel's counters."""
+
     next_k: int
     others: int
     events: int
@@ -46,6 +48,8 @@ class Cells(Protocol):
 
 
 class Server(Protocol):
+    """A server's record."""
+
     left: int
     busy_area: int
     slots: int
@@ -54,6 +58,8 @@ class Server(Protocol):
 
 
 class Request(Protocol):
+    """A request's record."""
+
     stage: int
     attempt: int
     outcome: int

@@ -126,9 +126,10 @@ def strategy(*, config: type, title: str, description: str, source: str,
 
 
 def strategies() -> dict[str, Strategy]:
-    """Every strategy by name, those of a family together: in the alphabet's order of families, then names."""
+    """Every strategy by name, those of a family together: round robin's family first, then alphabetically."""
     _import_all()
-    return dict(sorted(_strategies.items(), key=lambda item: (item[1].family, item[0])))
+    first = _strategies["round_robin"].family
+    return dict(sorted(_strategies.items(), key=lambda item: (item[1].family != first, item[1].family, item[0])))
 
 
 def named(name: str) -> Strategy:

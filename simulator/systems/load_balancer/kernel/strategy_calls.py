@@ -17,10 +17,14 @@ Served = Callable[[int, int, int, int, int, Floats, Floats, Floats, int], None]
 
 
 class Cells(Protocol):
+    """The kernel's counters."""
+
     now: int
 
 
 class Rules(Protocol):
+    """The constants of a run."""
+
     tables: int
     strategy_key: int
 
