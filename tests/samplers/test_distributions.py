@@ -166,7 +166,7 @@ def dirichlet_shares(alpha):
 
 
 def privacy_noise(count):
-    config, stream = SimpleNamespace(privacy=SimpleNamespace(noise=1.5, clip=2.0), picks=10), chance.Stream(1, "noise")
+    config, stream = SimpleNamespace(privacy=SimpleNamespace(noise=1.5, clip=2.0), clients_per_round=10), chance.Stream(1, "noise")
     return np.concatenate([rounds.noise(config, stream) for _ in range(count // rounds.WEIGHTS + 1)])
 
 

@@ -179,7 +179,7 @@ def test_a_recording_is_previewed_kept_read_and_forgotten(visitor):
     assert sent(visitor, f"/api/recordings/{key}/", {"visibility": "public"}, "patch").json()["visibility"] == "public"
     refused = visitor.delete(f"/api/recordings/{key}/")
     assert refused.status_code == 409 and refused.json()["field"] == "confirm"
-    assert refused.json()["error"].startswith(f"This recording is used by: {run.json()['title']}. They will be kept")
+    assert refused.json()["error"].startswith(f"This recording is used by: {run.json()['title']}. These items will be kept")
     assert visitor.delete(f"/api/recordings/{key}/?confirm=true").status_code == 204
 
 
