@@ -58,7 +58,7 @@ def searched(client, language: str, queries: list[str]) -> dict[str, list[str]]:
 
 
 @pytest.mark.django_db
-@pytest.mark.quick_rows("en")
+@pytest.mark.proof
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
 def test_a_term_finds_its_scenario_first(visitor, language):
     load_builtin()
