@@ -38,7 +38,7 @@ def own_texts(release) -> str:
     return "".join(file.read_text(encoding="utf-8") for file in (release.folder / "extensions").glob("*.py"))
 
 
-@copies(quick=["fccde2f"])
+@copies(quick=[])
 def test_stored_results_are_translated(release):
     cells = [cell for table, columns in COLUMNS.items() for row in release.rows(f"SELECT {columns} FROM {table}") for cell in row.values()]
     stored = {text for cell in cells if isinstance(cell, str) and cell.startswith(("{", "[")) for text in templates(json.loads(cell))}
