@@ -76,7 +76,7 @@ def test_params_are_filled_in_and_checked():
         ({"factor": True}, "params.factor", "factor must be a number from 0.5 to 10."),
         ({"factor": float("nan")}, "params.factor", "factor must be a number from 0.5 to 10."),
         ({"times": 1.5}, "params.times", "times must be an integer from 1 to 3."),
-        ({"speed": 1}, "params.speed", "slow takes no speed; it takes: factor, times."),
+        ({"speed": 1}, "params.speed", "slow has no parameter speed. Valid parameters: factor, times."),
     ):
         with pytest.raises(ActionRefused) as refused:
             check_params(SPEC, params)
