@@ -59,7 +59,7 @@ OVERLOADS = {
     "calls wait for a function": (in_a_row(clients(50), function("app", waits(200), limit=5, wait_s=600)), "app", "concurrency", "app",
                                   "concurrency limit"),
     "delayed at a rate limit": (in_a_row(clients(100, people=1), GATEWAY | {"rate_per_s": 50, "burst": 100_000, "connections": None},
-                                         service("app")), "gateway", "rate_limit", "gateway", "delayed"),
+                                         service("app")), "gateway", "rate_limit", "gateway", "is delaying"),
     "single flight that times out": (
         {"parts": [clients(100, things=1), {"kind": "cache", "target": "db", "shared": True}, store(1, read=constant(1500), cores=4)],
          "links": [link("clients", "cache")]}, "db", "slow", "cache", "db is too slow"),
