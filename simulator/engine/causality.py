@@ -36,7 +36,7 @@ DONE_TWO = N_("External action: {kind} {target}: {field} became {value}, {other}
 WROTE = N_("{node}: disk write completed.")
 WROTE_ONE = N_("{node}: disk write completed: {field} became {value}.")
 WROTE_TWO = N_("{node}: disk write completed: {field} became {value}, {other} became {other_value}.")
-BROKE = N_("{node} violated the rule at {at_s} s.")
+BROKE = N_("{node} violated the protocol at {at_s} s.")
 FELL = N_("{node} crashed.")
 FELL_AT = N_("{node} crashed at crash point {point}.")
 

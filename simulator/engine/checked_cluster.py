@@ -18,7 +18,8 @@ from simulator.engine.words import N_
 from simulator.engine.world import Role
 
 IN_PLACE = N_("{name} was mutated in place: assign a new value to the field instead.")
-SHARED = N_("The class attribute {name} was modified, but it is shared by all nodes and runs: make it a field in begin().")
+SHARED = N_("The class attribute {name} was modified, but it is shared by all nodes and runs. Initialise it as an instance field in "
+            "begin() instead.")
 NO_FIELD = N_("{name} is persisted but is not a field: initialise it in begin().")
 DURABLE = N_("{name} must be a tuple of field names; a single name needs a trailing comma.")
 DIFFERENT = object()

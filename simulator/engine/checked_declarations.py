@@ -16,7 +16,8 @@ from simulator.engine.words import N_
 EVENTS = ("operations", "health")
 """Events that a property may watch besides fields."""
 NOT_WATCHED = N_("{property} would never be checked: it watches {name}, which is not a field of any node.")
-TAKEN_HANDLER = N_("The message {name} would be handled by {handler}, which the engine calls without a message: rename the message.")
+TAKEN_HANDLER = N_("The message name {name} clashes with {handler}, a callback that the engine calls without a message. Rename the "
+                   "message.")
 
 
 def with_distinct_keys(properties: Iterable[Property]) -> tuple[Property, ...]:

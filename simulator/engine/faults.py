@@ -251,7 +251,8 @@ def _partition(cluster, _target, groups: str) -> None:
     sides = {id: {nth for nth, part in enumerate(parts) if id in part} for part in parts for id in part}
     pairs = [(a, b) for a in sides for b in sides if a != b and sides[a].isdisjoint(sides[b])]
     if len(pairs) > CUTS_AT_MOST:
-        raise ActionRefused("params.groups", N_("groups would take down {count:,} one-way links; the limit is {most:,} at a time."),
+        raise ActionRefused("params.groups", N_("The partition given in groups would block {count:,} one-way links; at most {most:,} "
+                                                "can be blocked at a time."),
                             count=len(pairs), most=CUTS_AT_MOST)
     _cut_all(cluster, pairs)
 

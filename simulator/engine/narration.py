@@ -36,7 +36,7 @@ DEFAULT_LINES: dict[str, str] = {
     "mend": N_("The link {target} is restored."),
     "remove": N_("{target} is removed."),
     "crash_at": N_("A crash point is set on {target}."),
-    "slow": N_("{target} now takes {handling_ms} ms per message."),
+    "slow": N_("{target} now takes {handling_ms} ms to process each message."),
     "slow_disk": N_("An fsync on {target} now takes {fsync_ms} ms."),
     "skew": N_("The clock on {target} jumps by {ms} ms."),
     "drift": N_("The clock on {target} now drifts by {ppm} ppm."),

@@ -11,8 +11,8 @@ from simulator.engine.words import N_
 from simulator.judges.service import FAILURES_AT_MOST, LoadVerdict, percent_ceil, percent_floor
 from simulator.parts.options import Option, quantity
 
-MET = N_("SLO met: {share} % of requests succeeded within {below} ms; {used} % of the error budget is used.")
-MET_ANSWERED = N_("SLO met: {failed} % of requests failed; {used} % of the error budget is used.")
+MET = N_("SLO met: {share} % of requests succeeded within {below} ms; {used} % of the error budget was consumed.")
+MET_ANSWERED = N_("SLO met: {failed} % of requests failed; {used} % of the error budget was consumed.")
 LATE = N_("SLO missed: {share} % of requests succeeded within {below} ms; the target is {wanted} %.")
 FAILED = N_("SLO missed: {failed} % of requests failed; the limit is {most} %.")
 LATE_AND_FAILED = N_("SLO missed: {share} % of requests succeeded within {below} ms (target: {wanted} %), and {failed} % failed (limit: "

@@ -14,8 +14,8 @@ from simulator.engine.words import N_
 from simulator.judges.capacity import ROUNDING
 from simulator.judges.stability import Stability
 
-BEYOND = N_("Unstable: the recorded load is {load} % of the servers' capacity. Even with perfect balancing, they need another {left} s "
-            "to clear the backlog after the recording ends.")
+BEYOND = N_("Unstable: the recorded load is {load} % of the servers' capacity. Even with perfect load balancing, the servers would need "
+            "another {left} s after the recording ends to clear the backlog.")
 
 
 class RecordedLoad(NamedTuple):

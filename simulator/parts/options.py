@@ -77,8 +77,7 @@ class ExponentialDelay(Option, title=N_("Exponential")):
 
 
 class MixedDelay(Option, title=N_("Pareto or exponential")):
-    __doc__ = N_("A mixture: most delays are Pareto-distributed and rarely extreme; the rest are exponentially distributed and can be "
-                 "very short or very long.")
+    __doc__ = N_("A mixture of two distributions: Pareto for most delays (the body) and exponential for the rest (the tail).")
 
     law: Literal["pareto_or_exponential"] = "pareto_or_exponential"
     share: float = quantity(0.9122, N_("Pareto mixture weight"), ge=0, le=1, source=PBS)
@@ -135,10 +134,11 @@ class NemesisOptions(Option, title=N_("Nemesis")):
         json_schema_extra={"unit": "", "source": CHOSEN})
     mean_duration_ms: float = quantity(500.0, N_("Mean fault duration"), "ms", ge=0.001, le=86_400_000)
     until_share: float = quantity(0.8, N_("Until"), ge=0, le=1, about=N_(
-        "After this fraction of the run, all faults are repaired and no new ones are injected."))
+        "Once this fraction of the run has elapsed, all faults are repaired and no new ones are injected."))
     spare: Literal["nobody", "majority"] = quantity(
         "majority", N_("Protected nodes"), labels={"nobody": N_("none"), "majority": N_("a majority of the nodes in each role")},
-        about=N_("Whether the nemesis leaves a majority of nodes fault-free in each role that has three or more nodes."))
+        about=N_("Whether the nemesis keeps a majority of each role's nodes free of faults. Applies only to roles with three or more "
+                 "nodes."))
 
 
 class ActorConfig(Option):
@@ -148,8 +148,8 @@ class ActorConfig(Option):
     disk: DiskOptions = Field(DiskOptions(), title=N_("Disks"), description=N_("How long it takes to make a write durable."))
     clocks: ClockOptions = Field(ClockOptions(), title=N_("Clocks"), description=N_("How far the nodes' clocks deviate from true time."))
     stagger_ms: float = quantity(10.0, N_("Startup window"), "ms", ge=0, le=86_400_000,
-                                 about=N_("Nodes start at staggered times within this window. If they started simultaneously, races "
-                                          "would be rare."))
+                                 about=N_("Nodes start at staggered times within this window, because starting them all at once would "
+                                          "rarely expose race conditions."))
     nemesis: NemesisOptions = Field(NemesisOptions(), title=N_("Nemesis"),
                                     description=N_("Injects random faults while the system runs and repairs each one after a while."))
 

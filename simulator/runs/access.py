@@ -129,7 +129,7 @@ def needs_change(who: Who, thing: Owned) -> None:
     """Forbidden unless this person may change `thing`."""
     needs_create(who)
     if not can_change(who, thing):
-        raise Forbidden(N_("This belongs to another user."))
+        raise Forbidden(N_("This item belongs to another user."))
 
 
 def visible(who: Who, things: QuerySet) -> QuerySet:

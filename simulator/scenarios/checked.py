@@ -68,7 +68,7 @@ def _decoded(raw):
     except RecursionError:
         raise _too_deep(()) from None
     except ValueError:  # bytes that are no text, an int of thousands of digits
-        raise Mistake("", N_("The document must be UTF-8 JSON without excessively long numbers.")) from None
+        raise Mistake("", N_("The document must be UTF-8 JSON and must not contain excessively long numbers.")) from None
 
 
 def _without_twins(pairs: list[tuple]) -> dict:

@@ -15,7 +15,7 @@ System = dict[str, Any]
 
 
 class Group(TypedDict):
-    """Scenarios under one heading. `url` is the system's fidelity sheet, and empty for saved scenarios."""
+    """Scenarios under one heading. `url` is the system's model description, and empty for saved scenarios."""
 
     key: str
     title: str

@@ -1,7 +1,7 @@
 """Web integration of the folder of custom systems. Every request sees the current files.
 
 FOLDER  {"path", "files": [{"file", "title", "about", "kernel": "actors" | "traffic" | "", "run": URL of its first scenario | "",
-                            "url": URL of its fidelity sheet | ""}, ...]}
+                            "url": URL of its model description | ""}, ...]}
 """
 
 from collections.abc import Callable
@@ -65,7 +65,7 @@ def _file(current: folder.Folder, name: str) -> dict[str, str]:
     file = str((folder.file_of(name) or Path(name)).relative_to(current.path))
     system, strategy = current.found.systems.get(name), current.found.strategies.get(name)
     if name in current.found.errors:
-        return {"file": file, "title": file, "about": _("It cannot be used yet: see above."), "kernel": "", "run": "", "url": ""}
+        return {"file": file, "title": file, "about": _("This file cannot be used yet: see above."), "kernel": "", "run": "", "url": ""}
     if system is not None:
         first = next(key for key, document in current.scenarios.items() if document.system == name)
         return {"file": file, "title": _(system.title), "about": _(system.summary), "kernel": system.kernel,

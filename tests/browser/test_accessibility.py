@@ -90,6 +90,7 @@ def test_nothing_on_a_comparison_keeps_a_visitor_out(page):
     found = []
     for tab in page.get_by_role("tab").all():
         tab.click()
+        expect(page.get_by_role("tabpanel")).not_to_be_empty()
         found += barriers(page)
     assert found == []
 

@@ -39,7 +39,7 @@ def test_who_draws_six_parts_runs_them_and_kills_the_cache_reads_that_the_store_
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     drawn = page.url.split("?")[0]
     page.goto(f"{drawn}?t=39")
-    slowest = page.locator("dt").filter(has_text="largest latency share").locator("+ dd")
+    slowest = page.locator("dt").filter(has_text="largest share of latency").locator("+ dd")
     expect(slowest).to_contain_text("service")
     page.goto(f"{drawn}?t=10")
     expect(slowest).to_be_visible()

@@ -45,7 +45,7 @@ def test_four_strategies_are_compared_under_many_seeds_and_the_worst_cell_is_ope
     load.get_by_label("Values", exact=True).fill("30 60 400")
     page.get_by_label("Seeds", exact=True).fill("4")
     page.get_by_label("Duration", exact=True).fill("20")
-    expect(page.get_by_text("4 × 3 × 4 seeds = 48 replications in 12 cells.")).to_be_visible()
+    expect(page.get_by_text("4 × 3 × 4 seeds = 48 replications across 12 configurations.")).to_be_visible()
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     assert [len(axis["values"]) for axis in said["axes"]] == [4, 3] and all(cell["done"] == 4 for cell in said["cells"])
@@ -68,7 +68,7 @@ def reads_off_the_band(page: Page, said: dict) -> None:
     assert all(cell["latency_ms"] is None for cell in said["cells"] if cell["at"][1] == 2)
     chart.press("Home")
     cell = next(cell for cell in said["cells"] if cell["at"] == [0, 0])
-    shown = page.get_by_role("grid", name="All cells").get_by_role("button").first.get_attribute("title")
+    shown = page.get_by_role("grid", name="All configurations").get_by_role("button").first.get_attribute("title")
     told, unit = re.search(r": ([\d.,]+) ± \S+ (m?s)$", shown).groups()
     assert float(told.replace(",", "")) * (1 if unit == "ms" else 1000) == pytest.approx(cell["latency_ms"]["p99"]["mean"], rel=0.05)
 
@@ -99,8 +99,8 @@ def opens_the_worst_cell(page: Page, said: dict) -> None:
     """From the cell with most requests in the system to its worst seed at that very moment."""
     worst = max(said["cells"], key=lambda cell: cell["worst"]["in_system"])
     *row, column = worst["at"]
-    page.get_by_role("grid", name="All cells").get_by_role("row").nth(1 + sum(row)).get_by_role("button").nth(column).click()
-    page.get_by_role("button", name="Open this run at its worst point").click()
+    page.get_by_role("grid", name="All configurations").get_by_role("row").nth(1 + sum(row)).get_by_role("button").nth(column).click()
+    page.get_by_role("button", name="Open this run at its worst moment").click()
     page.wait_for_url(re.compile(r"/runs/[0-9a-f-]{36}/\?t="))
     run = page.request.get(f"/api{re.sub(r'[?].*', '', page.url.removeprefix(page.stack.url))}").json()
     assert run["seed"] == worst["worst"]["seed"]
@@ -119,7 +119,7 @@ def test_a_drawn_rate_is_the_load_of_an_experiment_of_four_strategies(page):
     page.wait_for_url(re.compile("/experiments/new/.*draft=1"))
     choose(page, "Least connections", "Power of two choices", "Random", "Round robin")
     page.get_by_label("Seeds", exact=True).fill("3")
-    expect(page.get_by_text("4 × 3 seeds = 12 replications in 4 cells.")).to_be_visible()
+    expect(page.get_by_text("4 × 3 seeds = 12 replications across 4 configurations.")).to_be_visible()
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
     assert [tuple(point) for point in said["config"]["arrivals"]["points"]] == points
@@ -140,7 +140,7 @@ def test_an_access_log_says_how_many_servers_it_needs_with_one_of_them_lost(page
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
     page.get_by_role("link", name="How many servers are needed?").click()
     choose(page, "Least connections", "Random")
-    page.get_by_text("Setup shared by all cells").click()
+    page.get_by_text("Settings shared by all configurations").click()
     page.get_by_label("Speed-up", exact=True).fill("1000")
     page.get_by_label("Mean service time", exact=True).fill("200")
     page.get_by_label("Duration", exact=True).fill("150")
@@ -157,5 +157,5 @@ def test_an_access_log_says_how_many_servers_it_needs_with_one_of_them_lost(page
     for size in sizes:
         verdicts = {probe["servers"]: probe["holds"] for probe in size["probes"]}
         assert verdicts[size["servers"]] is True and verdicts.get(size["servers"] - 1) is not True
-    page.get_by_text("All server counts tested").click()
-    expect(page.get_by_role("region", name="All server counts tested").get_by_role("row")).to_have_count(1 + sum(len(size["probes"]) for size in sizes))
+    page.get_by_text("All tested server counts").click()
+    expect(page.get_by_role("region", name="All tested server counts").get_by_role("row")).to_have_count(1 + sum(len(size["probes"]) for size in sizes))

@@ -123,13 +123,13 @@ def test_the_history_of_a_run_is_judged_by_a_button_and_its_stale_read_is_read_i
 def test_what_a_file_does_not_say_is_said_on_the_page(page):
     page.goto("/judge/")
     page.get_by_label("Choose a file").set_input_files(file_of("0 :invoke :read nil\n0 :ok :read 0\n", "history.txt"))
-    expect(page.get_by_role("status").filter(has_text="The register's initial value is inferred to be 0: no other value fits.")).to_be_visible()
+    expect(page.get_by_role("status").filter(has_text="The register's initial value is inferred to be 0, because no other value")).to_be_visible()
     expect(row_of(page, "Linearizable")).to_contain_text("holds")
     page.get_by_label("Initial value").fill("1")
     page.get_by_label("Initial value").press("Enter")
     expect(row_of(page, "Linearizable")).to_contain_text("violated")
     queue = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n0 :invoke :dequeue nil\n0 :ok :dequeue 2\n"
     page.get_by_label("Choose another file").set_input_files(file_of(queue, "history.txt"))
-    expect(row_of(page, "Linearizable")).to_contain_text("1 was enqueued first and never dequeued, but 2 was.")
+    expect(row_of(page, "Linearizable")).to_contain_text("1 was enqueued before 2, but only 2 was dequeued.")
     page.get_by_label("Data type").select_option("Unordered queue")
     expect(row_of(page, "Linearizable")).to_contain_text("holds")

@@ -66,7 +66,7 @@ def test_an_ingress_log_becomes_a_sizing_with_calibration_and_objective(page, tm
     hand.done += 2  # the button, and the file
     expect(page.get_by_label("Format", exact=True)).to_have_value("ingress_nginx")
     hand.type("Current number of servers", "15")
-    expect(page.get_by_text("The model is reliable.").or_(page.get_by_text("The ranking of strategies is more reliable"))).to_be_visible()
+    expect(page.get_by_text("The model is reliable.").or_(page.get_by_text("Use this model to rank strategies"))).to_be_visible()
     hand.click("button", "Import")
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
     hand.click("link", "How many servers are needed?")

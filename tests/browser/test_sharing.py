@@ -54,7 +54,7 @@ def leads_through_the_run(stage) -> None:
     expect(stage.locator(".transport-now")).to_have_text(f"{BROKEN_S:.3f} s")
     stage.get_by_role("button", name="Why?", exact=True).first.click()
     expect(stage.get_by_role("heading", name="Why?")).to_be_visible()
-    expect(stage.locator(".why-step.rule")).to_contain_text("violated the rule at")
+    expect(stage.locator(".why-step.rule")).to_contain_text("violated the protocol at")
     stage.get_by_role("tab", name="Space-time").click()
     expect(stage.get_by_role("button", name="server-4, Server")).to_be_visible()
 

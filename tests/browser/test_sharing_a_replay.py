@@ -28,7 +28,7 @@ def answer(page, accept, act):
     with page.expect_event("dialog") as asked:
         page.once("dialog", lambda dialog: dialog.accept() if accept else dialog.dismiss())
         act()
-    assert "private recording: payroll" in asked.value.message
+    assert "private recordings: payroll" in asked.value.message
 
 
 def test_the_visibility_changes_only_after_a_yes(page, replay):

@@ -14,7 +14,7 @@ OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served|susta
 def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opened(page):
     page.goto("/experiments/new/?scenario=mapreduce-slow-disk&kind=sizing")
     page.get_by_label("Seeds", exact=True).fill("4")
-    expect(page.get_by_text("2 × 3 × 4 seeds = 24 replications in 6 cells.")).to_be_visible()
+    expect(page.get_by_text("2 × 3 × 4 seeds = 24 replications across 6 configurations.")).to_be_visible()
     assert not OF_LOAD.search(page.get_by_role("main").inner_text())
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)

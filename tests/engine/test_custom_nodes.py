@@ -119,7 +119,7 @@ def test_an_equal_value_of_another_type_is_a_change(keep, before, after, is_chan
 
 @pytest.mark.parametrize("name", ["Start", "Restart"])
 def test_a_message_whose_handler_is_the_engines_is_refused_by_name(name):
-    with pytest.raises(NodeError, match=f"The message {name} would be handled by on_{name.lower()}"):
+    with pytest.raises(NodeError, match=f"The message name {name} clashes with on_{name.lower()}"):
         again(replace(start().facts, messages=(NamedTuple(name, [("body", int)]),)))
 
 

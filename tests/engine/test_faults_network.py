@@ -82,7 +82,7 @@ def test_nodes_that_a_partition_does_not_name_keep_their_links():
 def test_a_partition_of_very_many_nodes_is_refused_and_one_of_a_rack_among_them_is_done():
     run = after(start(peers=300), 1)
     names = [f"peer-{n}" for n in range(300)]
-    with pytest.raises(ActionRefused, match="^groups would take down 45,000 one-way links; the limit is 25,000"):
+    with pytest.raises(ActionRefused, match="^The partition given in groups would block 45,000 one-way links; at most 25,000"):
         act(run, "partition", groups=f"{','.join(names[:150])}|{','.join(names[150:])}")
     assert not run.cluster.cut
     act(run, "partition", groups=f"{','.join(names[:10])}|{','.join(names[10:])}")

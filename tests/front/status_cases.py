@@ -105,7 +105,7 @@ CASES = {
         "commit-crash-all-voted-yes", 4, "failed", r"Blocked: 3 participants are in doubt and hold their locks; coordinator-0 is down\."),
     "last consumer": (
         log(30, {}, *crash(8, "consumer-0")), 25, "failed",
-        rf"Outage: no consumer of group-0 is running; consumer lag is {N} and growing; consumer-0 is down\."),
+        rf"Outage: group-0 has no running consumer; consumer lag is {N} and growing; consumer-0 is down\."),
     "one consumer": (
         log(30, {"count": 2}, *crash(8, "consumer-1")), 25, "unknown", rf"Degraded: consumer lag is {N} and growing; consumer-1 is down\."),
     "slow consumer": (log(40, SLOW), 38, "unknown", rf"Degraded: consumer lag is {N}( and growing)?\."),
@@ -141,7 +141,8 @@ CASES = {
         scenario("edge", 20, FLEET, (5, "isolate", "region-0")), 15, "failed", "Outage: no readings are reaching the region.*"),
     "absent subscriber": (
         scenario("edge", 40, FLEET | {"cloud": {"readings": True}, "mqtt": {"queue": 10}}, (5, "isolate", "cloud-0")), 38, "failed",
-        rf"Data loss: the region's queue for the cloud has overflowed; {N} readings have been dropped; the uplink of cloud-0 is down.*"),
+        rf"Data loss: the region's queue of messages for the cloud has overflowed; {N} readings have been dropped; "
+        r"the uplink of cloud-0 is down.*"),
     "retry storm": (
         "architecture-retry-storm", 35, "failed",
         rf"Outage: no request has succeeded for {N} s; checkout is saturated, with {N} requests queued\."),

@@ -66,7 +66,7 @@ def test_the_form_says_how_much_it_is_and_asks_for_what_was_picked(shown):
     expect(page.get_by_role("list", name="Values: Arrivals › Rate").get_by_role("listitem")).to_have_text(
         ["600 60 %", "700 70 %", "800 80 %", "900 90 %", "percentages are relative to server capacity"])
     page.get_by_label("Seeds", exact=True).fill("5")
-    expect(page.get_by_text("2 × 4 × 5 seeds = 40 replications in 8 cells. About 1.8M requests.")).to_be_visible()
+    expect(page.get_by_text("2 × 4 × 5 seeds = 40 replications across 8 configurations. About 1.8M requests.")).to_be_visible()
     expect(page.get_by_text("Within limits: 8 of 1,000 cells, 40 of 2,000 replications, 1.8M of 100M requests.")).to_be_visible()
     page.get_by_role("button", name="Start the experiment").click()
     page.wait_for_url("**/experiments/1/")
@@ -235,7 +235,7 @@ def test_an_unstable_cell_never_gets_a_latency(shown):
     expect(row.get_by_text("unstable", exact=True)).to_be_visible()
     expect(row).not_to_contain_text(" ms")
     expect(page.get_by_role("region", name="Paired differences on the same seeds").get_by_text("both unstable")).to_have_count(6)
-    expect(page.get_by_text("Select a stable cell to see its tail latency.")).to_be_visible()
+    expect(page.get_by_text("Select a stable configuration to see its tail latency.")).to_be_visible()
 
 
 @pytest.mark.proof
@@ -273,7 +273,7 @@ def test_a_line_is_taken_out_of_the_picture_and_a_point_opens_its_cell(shown):
 @pytest.mark.proof
 def test_a_cell_shows_its_seeds_its_tail_and_opens_at_its_worst_moment(shown):
     page, asked = result(shown, made.grid())
-    grid = page.get_by_role("grid", name="All cells")
+    grid = page.get_by_role("grid", name="All configurations")
     first = grid.get_by_role("button").first
     first.press("ArrowDown")
     grid.get_by_role("button", name="Random, 400/s").press("ArrowRight")
@@ -282,11 +282,11 @@ def test_a_cell_shows_its_seeds_its_tail_and_opens_at_its_worst_moment(shown):
     expect(cell).to_contain_text("seed 3 at 12.3 s: 61 requests in the system")
     cell.get_by_text("Results by seed").click()
     expect(cell.get_by_role("row")).to_have_count(made.SEEDS + 1)
-    tails = page.get_by_role("region", name="Tail latency: fraction of slower requests")
+    tails = page.get_by_role("region", name="Tail latency: fraction of requests slower than a given latency")
     expect(tails.locator("svg[role=img] path")).to_have_count(4)
-    tails.get_by_role("button", name="Add the selected cell").click()
+    tails.get_by_role("button", name="Add the selected configuration").click()
     expect(tails.locator("svg[role=img] path")).to_have_count(5)
-    cell.get_by_role("button", name="Open this run at its worst point").click()
+    cell.get_by_role("button", name="Open this run at its worst moment").click()
     page.wait_for_url("**/runs/1/?t=12.345000000")
     assert asked[-1] == ("POST", f"{URL}cells/9/run/", {})
 
@@ -320,14 +320,14 @@ def test_it_can_be_cancelled_and_what_was_found_stays(shown):
     page, _asked = shown("experiment", {"who": pages.WHO, "urls": {"experiments": "/api/experiments/"}, "experiment": states[0]}, answers)
     page.get_by_role("button", name="Cancel").click()
     expect(page.get_by_text("cancelled")).to_be_visible()
-    expect(page.get_by_role("grid", name="All cells").get_by_role("button", name="Random, 500/s")).to_be_visible()
+    expect(page.get_by_role("grid", name="All configurations").get_by_role("button", name="Random, 500/s")).to_be_visible()
 
 
 def test_a_sizing_says_its_answer_and_every_number_that_was_tried(shown):
     page, _asked = result(shown, made.sizing())
     expect(page.locator(".experiment-size-answer")).to_have_text(["9 servers", "15 servers", "none", "8 servers"])
-    page.get_by_text("All server counts tested").click()
-    table = page.get_by_role("region", name="All server counts tested")
+    page.get_by_text("All tested server counts").click()
+    table = page.get_by_role("region", name="All tested server counts")
     expect(table.get_by_role("row")).to_have_count(17)
     expect(table.get_by_text("undecided")).to_have_count(1)
     table.get_by_role("button", name="Random").nth(1).click()

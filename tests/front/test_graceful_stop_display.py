@@ -30,4 +30,4 @@ def test_the_stage_is_the_same_with_a_graceful_stop_and_the_results_count_what_i
     assert without == short == long and without[-1]["queued"] == 89
     notes = [page.evaluate(NOTE, lane) for lane in range(3)]
     assert "graceful stop" not in notes[0]
-    assert "timeline: 90. Still unfinished after the graceful stop of 2 s: 68." in notes[1] and "timeline: 90. All finished" in notes[2]
+    assert "timeline: 90. Still unfinished after the 2 s grace period: 68." in notes[1] and "timeline: 90. All of them finished" in notes[2]

@@ -141,7 +141,7 @@ def test_an_older_run_shows_its_last_sample_says_so_and_has_no_epsilon_without_n
         assert frame["lanes"][0]["inspector"].get(title) == value
         assert all(len(set(map(value_of, places.values()))) == 1 for name, places in shown(frame, 0, runs.system).items()
                    if name in ("divergent", "traffic"))
-        expect(page.locator(".counters-note")).to_contain_text("Gauges show the latest sample")
+        expect(page.locator(".counters-note")).to_contain_text("Gauge metrics show the latest sample")
 
 
 MOMENTS = {

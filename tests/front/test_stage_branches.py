@@ -87,7 +87,7 @@ def test_counts_between_two_samples_are_exact_or_say_about(page, site, stride, t
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("run", "short", "words"), [
-    ({"outdated": True, "engine_version": "4", "older": None}, "engine 4", "This run was computed by engine 4."),
+    ({"outdated": True, "engine_version": "4", "older": None}, "engine 4", "This run was computed with engine version 4."),
     ({"outdated": False, "engine_version": "5", "older": {"engine_version": "4", "digest": "ab" * 32, "same": False, "measures": [SLOWER]}},
      "differs from engine 4", "The traces differ.")])
 def test_the_head_of_an_older_run_leads_to_what_is_old_and_what_is_new(page, site, run, short, words):

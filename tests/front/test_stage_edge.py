@@ -156,7 +156,7 @@ def test_a_packet_has_the_name_that_mqtt_gives_it(ask):
         return ask("systems/edge/packets.js", "packetOf", message)["name"]
     assert name("Publish", "reading/d0", {"made_ns": 5}, qos=2, packet=7, dup=True) == "PUBLISH QoS 2 #7 DUP"
     assert name("Pubrel", packet=7) == "PUBREL #7"
-    assert name("Publish", "status/d0", {"online": False}, qos=1) == "last will: status/d0"
+    assert name("Publish", "status/d0", {"online": False}, qos=1) == "will message: status/d0"
     assert name("Publish", "status/d0", {"online": True}, qos=1) == "PUBLISH status/d0"
 
 

@@ -161,7 +161,7 @@ def test_each_lane_reads_the_same_drawing_with_its_own_model(page, site):
 def test_the_picture_is_told_to_a_screen_reader(page, site):
     opened(page, site, federation(**ATTACK))
     expect(page.locator(".lane tr", has_text="client-0")).to_contain_text("poisoning")
-    expect(page.locator(".lane tr", has_text="client-7")).to_contain_text("examples of all digits")
+    expect(page.locator(".lane tr", has_text="client-7")).to_contain_text("examples covering all digits")
     expect(page.locator(".lane tr", has_text="client-7")).not_to_contain_text("poisoning")
     expect(page.locator(".lane-headline")).to_contain_text("round10 of 10")
 

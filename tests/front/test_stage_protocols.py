@@ -250,6 +250,7 @@ def test_nothing_sticks_out_of_the_page(stage, width, height):
     page.set_viewport_size({"width": width, "height": height})
     for tab in ("Space-time", "Log", "Charts", "History", "Results", "Topology"):
         page.get_by_role("tab", name=tab, exact=True).click()
+        expect(page.get_by_role("tabpanel")).not_to_be_empty()
         assert page.evaluate("() => document.documentElement.scrollWidth - innerWidth") <= 0
     visible = page.get_by_role("button", name="Play", exact=True).bounding_box()
     assert visible["y"] + visible["height"] <= height

@@ -179,7 +179,7 @@ def test_the_structure_of_an_export_is_limited(monkeypatch, limit, text, message
 
 
 TRACE_REFUSALS = {
-    "long step": (lambda: [span(1, duration=4 * 10**9)], "above the one-hour limit"),
+    "long step": (lambda: [span(1, duration=4 * 10**9)], "takes more than an hour on average"),
     "rate": (lambda: [span(1, trace=at, start=at % 2) for at in range(1, 30)], "10,000,000 requests per second"),
     "instances": (lambda: [span(1, trace=at, start=at, duration=10**9) for at in range(1, 30)], "1,000 instances"),
     "queues": (lambda: [span(1)] + [span(at + 2, 1, f"s{at % 2}", name=word(at), kind="CONSUMER") for at in range(120)], "100 components"),

@@ -50,7 +50,7 @@ def test_a_habit_is_learned_and_then_needs_little_memory():
 def test_a_log_of_functions_becomes_a_scenario_of_functions_however_its_columns_are_spelled(names):
     read = logs.read(log([("one", 0), ("two", 1), ("one", 2)], names), "calls")
     document = logs.replay(read)
-    assert document["system"] == "architecture" and "3 real calls to 2 functions" in document["text"]["en"]
+    assert document["system"] == "architecture" and "3 real invocations of 2 functions" in document["text"]["en"]
     assert len(parse(document).lanes("en")) == 4
 
 

@@ -269,7 +269,7 @@ def test_cells_that_kill_their_workers_end_it_with_a_sentence(start, who, monkey
     experiment_worker.conduct(experiment.pk, experiment.generation)
     experiment.refresh_from_db()
     said = service.experiment_json(experiment, who)
-    assert (said["state"], said["error"]) == ("failed", "The experiment was aborted because the worker crashed on cell 0 (crashes: 5).")
+    assert (said["state"], said["error"]) == ("failed", "The experiment was aborted because the worker crashed on configuration 0 (crashes: 5).")
 
 
 def test_steps_of_an_older_generation_stop(start, experiment_steps):

@@ -147,7 +147,7 @@ def test_what_the_operations_are_done_to_can_be_said(tmp_path):
     text = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n0 :invoke :dequeue nil\n0 :ok :dequeue 2\n"
     code, lines = judged(tmp_path, text)
     assert code == 1 and lines[1] == "data type: queue (override with --object)"
-    assert "1 was enqueued first and never dequeued, but 2 was." in lines[2]
+    assert "1 was enqueued before 2, but only 2 was dequeued." in lines[2]
     assert judged(tmp_path, text, "--object", "unordered-queue")[0] == 0
     with pytest.raises(CommandError):
         judged(tmp_path, text, "--object", "stack")

@@ -41,8 +41,8 @@ def test_each_seed_is_another_day_and_a_run_shows_it(recording, who, experiment_
     assert run.summary["sent"] == cell.records[1]["sent"]
     assert run.summary["latency_ms"]["mean"] == pytest.approx(cell.records[1]["mean_ms"])
     said = service.experiment_json(experiment, who)["assumptions"]
-    assert any("Each seed resamples a day" in line for line in said) and any("The intervals cover 95 % of the resampled days" in line
-                                                                             for line in said)
+    assert any("Each seed generates a new day" in line for line in said)
+    assert any("The intervals cover 95 % of the resampled days" in line for line in said)
 
 
 def test_a_day_is_replayed_exactly_where_that_is_asked_for(recording, who, experiment_steps):

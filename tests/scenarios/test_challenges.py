@@ -109,7 +109,7 @@ def test_each_rule_can_be_kept_and_broken():
     assert sentences_of([cut, cut, cut]) == ["!Faults used: 3; allowed: 1."]
     assert sentences_of([Action(S, "stand", "server-1")])[0] == "!Not allowed here: Start an election"
     assert sentences_of([], {"heartbeat_ms": 500})[0] == "!A locked option was changed."
-    assert sentences_of([], seed=3)[0] == "!This run uses a different setup. Start from the challenge page."
+    assert sentences_of([], seed=3)[0] == "!This run's setup differs from the challenge's."
 
 
 def test_an_option_is_free_within_its_bounds_only():

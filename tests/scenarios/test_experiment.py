@@ -303,8 +303,8 @@ def test_no_number_is_enough():
     plan, found = sized(scenario(config(4, [{"count": 1}]), 500), axes=[axis("strategy", {"name": "random"}, {"name": "round_robin"})],
                         sizing={"low": 5, "high": 8, "below_ms": 50}, seeds=5)
     assert [(size["servers"], size["over"]) for size in found] == [(None, True), (None, True)]
-    assert (said := sizing.sentence(scenario(config(4, [{"count": 1}]), 500), plan, found)).startswith("No number of ")
-    assert "can serve 99 % of requests within 50 ms" in said
+    assert (said := sizing.sentence(scenario(config(4, [{"count": 1}]), 500), plan, found)).startswith("Even with the maximum number")
+    assert "cannot serve 99 % of requests within 50 ms" in said
 
 
 # What they say

@@ -140,9 +140,10 @@ def test_a_metric_that_tells_nobody_apart_points_to_those_that_do_and_one_withou
 def test_who_is_fast_only_when_it_ends_at_all_is_not_best():
     sometimes = cell(1.0, None, 1.0, 1.0)
     assert answered([sometimes, around(100), around(200)], JOBS)[1] == (
-        "Time: best with Sort (105 s); significantly worse with Search (205 s). Not ranked because some seeds have no value: Word count.")
-    assert answered([sometimes, around(100), sometimes], JOBS)[1] == "Time: only Sort (105 s) has a value in every seed."
-    assert answered([sometimes] * 3, JOBS)[1] == "Time: every configuration has seeds with no value."
+        "Time: best with Sort (105 s); significantly worse with Search (205 s). "
+        "Not ranked because some seeds produced no value: Word count.")
+    assert answered([sometimes, around(100), sometimes], JOBS)[1] == "Time: only Sort (105 s) produced a value for every seed."
+    assert answered([sometimes] * 3, JOBS)[1] == "Time: no configuration produced a value for every seed."
 
 
 def test_points_with_the_same_ranking_are_told_together():

@@ -57,7 +57,7 @@ def test_figure_8_without_the_rule_is_explained_by_the_write_its_copy_and_its_co
     told = [template.format(**values) for reason in reasons for template, values in reason.said]
     steps = ["server-0 appends x = 2 from client-0 to its log as entry 2 in term 2.",
              "server-2 appends entry 2 from server-0: x = 2.",
-             "server-0 commits up to entry 2: with the acknowledgement from server-2, a majority has it.",
+             "With the acknowledgement from server-2, a majority has entry 2, so server-0 commits up to that entry.",
              "server-4 wins the election for term 5 with the vote from server-2."]
     assert [step for step in told if step in steps] == steps
 

@@ -94,7 +94,7 @@ def test_a_column_is_accepted_exactly_if_it_is_json(read, examples):
 
 def test_a_long_series_is_skipped_and_other_long_parts_are_refused(read, monkeypatch):
     assert read('{"seed": 1, "series": [%s{"a]": 1}]}' % ("{}," * 1000)) == {"seed": 1}
-    with pytest.raises(Mistake, match="may contain long lists"):
+    with pytest.raises(Mistake, match="Long lists are allowed only in"):
         read('{"summary": {"asked": [1, 2, 3, 4, 5]}}')
     monkeypatch.setattr(document_import, "REST_BYTES", 100)
     with pytest.raises(Mistake, match="must not exceed 100 bytes"):

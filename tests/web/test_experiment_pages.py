@@ -61,14 +61,14 @@ def test_the_first_paint_holds_the_sentence_and_every_cell(visitor, done):
     text = visitor.get(f"/experiments/{done.pk}/").content.decode()
     assert said["answer"]["sentence"] in text and "http-equiv" not in text
     assert text.count('<th scope="row">') == 4 and "Random · 40 requests/s" in text
-    assert "2 × 2 cells, 2 seeds and a pilot run each" in text and said["total"] == 2 * 2 * 3
+    assert "2 × 2 configurations, each with 2 seeds and a pilot run" in text and said["total"] == 2 * 2 * 3
     assert data_in(text)["experiment"] == said
 
 
 def test_a_page_of_an_experiment_that_goes_on_reloads_without_a_script(visitor):
     experiment = service.create_experiment(DOCUMENT, who_of(visitor), GRID)
     text = visitor.get(f"/experiments/{experiment.pk}/").content.decode()
-    assert '<noscript><meta http-equiv="refresh"' in text and "once every cell has run with two seeds" in text
+    assert '<noscript><meta http-equiv="refresh"' in text and "once every configuration has run with two seeds" in text
 
 
 def test_a_sizing_says_its_answers_without_a_script(visitor):

@@ -148,7 +148,7 @@ def test_a_run_that_is_far_too_long_is_refused_with_a_sentence(visitor, played, 
     monkeypatch.setattr(bundle, "LONGEST", 1000)
     monkeypatch.setattr(html_file, "BLOCKS_AT_MOST", 1000)
     answer = visitor.get(f"/api/runs/{played(builtin()['paxos-one-proposer'].document()).pk}/file.html")
-    assert answer.status_code == 413 and "too long for a single file" in answer.json()["error"]
+    assert answer.status_code == 413 and "too long to export as a single file" in answer.json()["error"]
 
 
 @pytest.mark.proof

@@ -126,8 +126,8 @@ KNOWN: dict[str, Known] = {
     "har": Known("HAR", "objects", {
         "time": "startedDateTime", "duration": "time", "upstream": "timings.wait", "duration_factor": MS, "status": "response.status",
         "method": "request.method", "path": "request.url"}, marks=("starteddatetime", "time", "request.url"),
-        note=N_("These requests come from a single browser, so they are not typical server traffic. The browser's wait time for each "
-                "response is used as the service time.")),
+        note=N_("These requests come from a single browser, so they are not typical server traffic. The time that the browser waited "
+                "for each response is used as the service time.")),
     "ecs": Known("Elastic Common Schema", "objects", {
         "time": ("event.end", "@timestamp"), "time_is": "end", "duration": "event.duration", "duration_factor": NS,
         "status": "http.response.status_code", "method": "http.request.method", "path": ("url.original", "url.path", "url.full")},

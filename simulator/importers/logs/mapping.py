@@ -49,7 +49,7 @@ class Mapping(BaseModel):
     demand: str | None = Field(default=None, title=N_("Service demand"), min_length=1, max_length=200)
     demand_factor: float = Field(
         default=FACTOR, title=N_("Demand factor"), gt=0, le=1e6, json_schema_extra={"unit": "s"},
-        description=N_("Seconds of service time per unit in the column."))
+        description=N_("Converts the values in the service demand column to seconds of service time."))
 
     time_is: Literal["start", "end"] = Field(default="start", title=N_("Timestamp position (start or end)"))
     spread: bool = Field(default=False, title=N_("Spread out requests with the same timestamp"))
@@ -57,7 +57,7 @@ class Mapping(BaseModel):
     duration: str | None = Field(default=None, title=N_("Duration"), min_length=1, max_length=200)
     duration_factor: float | None = Field(
         default=None, title=N_("Duration factor"), gt=0, le=1e6, json_schema_extra={"unit": "s"},
-        description=N_("Seconds per unit in the duration columns."))
+        description=N_("Converts the values in the duration columns to seconds."))
     upstream: str | None = Field(default=None, title=N_("Upstream time"), min_length=1, max_length=200)
     status: str | None = Field(default=None, title=N_("Status code"), min_length=1, max_length=200)
     method: str | None = Field(default=None, title=N_("Method"), min_length=1, max_length=200)

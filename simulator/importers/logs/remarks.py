@@ -35,8 +35,8 @@ def check(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
         return
     duration, times = columns["duration"], columns["time"]
     if np.count_nonzero(duration > max(int(times.max() - times.min()), S)) * 2 > len(duration):
-        sentence = N_("Most requests would last longer than the whole log. Check that {column} is the request duration and that its "
-                      "unit is correct.")
+        sentence = N_("With these settings, most requests would last longer than the time span of the log. Check that {column} is the "
+                      "request duration and that its unit is correct.")
         raise Mistake("mapping.duration_factor", Phrase(sentence, column=mapping.duration))
 
 
@@ -54,7 +54,7 @@ def spread_remark(tick: int) -> Phrase:
     """The warning that requests with the same timestamp were spread over a tick."""
     ticks = Phrase(_TICKS[tick]) if tick in _TICKS else Phrase(N_("increments of {tick}"), tick=length(tick))
     return Phrase(
-        N_("Timestamps are in {grain}. Requests with the same timestamp were spread deterministically over the interval that it covers."),
+        N_("Timestamps are recorded in {grain}, so requests that share a timestamp were spread deterministically across that interval."),
                   grain=ticks)
 
 
@@ -72,7 +72,8 @@ def _time_guess(times: Column, mapping: Mapping, unit: str) -> Phrase | None:
         return None
     span, other = float(times.max() - times.min()), "s" if unit == "ms" else "ms"
     return Phrase(
-        N_("The unit of {column} was guessed. In {unit}, the log spans {span}; in {other}, it would span {other_span}."),
+        N_("The unit of {column} was guessed. If the values are {unit}, the log spans {span}; if they were {other}, it would span "
+           "{other_span}."),
         column=mapping.time, unit=Phrase(_UNITS[unit]), span=length(span), other=Phrase(_UNITS[other]),
         other_span=length(span * 1000 if other == "s" else span / 1000))
 
@@ -80,7 +81,7 @@ def _time_guess(times: Column, mapping: Mapping, unit: str) -> Phrase | None:
 def _length_guess(duration: Column | None, mapping: Mapping, unit: str) -> Phrase | None:
     if not unit or duration is None or not np.any(duration >= 0):
         return None
-    return Phrase(N_("The unit of {column} was guessed. In {unit}, the mean request duration is {mean}."),
+    return Phrase(N_("The unit of {column} was guessed. If the values are {unit}, the mean request duration is {mean}."),
                   column=mapping.duration, unit=Phrase(_UNITS[unit]), mean=length(float(duration[duration >= 0].mean())))
 
 

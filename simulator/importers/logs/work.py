@@ -26,8 +26,8 @@ MIN_ENDPOINT_REQUESTS = 200
 SOURCES = {
     "column": N_("Service times are taken from a dedicated column of the log."),
     "upstream": N_("Service times are taken from the upstream response time, which may include queueing on the upstream servers."),
-    "fitted": N_("Response times include queueing. Service times were estimated so that your current servers reproduce the logged "
-                 "latencies."),
+    "fitted": N_("The logged response times include queueing. Service times were estimated so that a replay on your current number of "
+                 "servers reproduces those response times."),
     "quiet": N_("Response times include queueing. Service times were estimated by comparing latencies at low and high concurrency. "
                 "Enter your current number of servers to improve the estimate."),
     "response": N_("Latency did not rise with concurrency, so the logged durations are used as service times."),

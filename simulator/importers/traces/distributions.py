@@ -17,7 +17,8 @@ _MAX_STAGES, _MAX_SCV = 50, 10_000.0
 def option_ms(time_ms: float) -> float:
     """A measured time as the option of a distribution. Raises Mistake if it is too long."""
     if time_ms > _LONGEST_MS:
-        raise Mistake("file", N_("A step in the traces has a mean duration above the one-hour limit. Remove its spans."))
+        raise Mistake("file", N_("A processing step in the traces takes more than an hour on average, which exceeds the limit. Remove "
+                                 "the affected spans from the file."))
     return rounded(time_ms)
 
 

@@ -50,8 +50,8 @@ def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
         calls += called + len({key for visit in requests for key in visit.async_calls})
         samples += called * len(requests)
     check_calls(calls)
-    _check(samples, MAX_SAMPLES, N_("The call graph is too large: the number of requests times the number of distinct calls per "
-                                    "endpoint exceeds {most:,}. Export fewer traces."))
+    _check(samples, MAX_SAMPLES, N_("The call graph is too large: requests × distinct downstream calls, summed over all endpoints, "
+                                    "exceeds {most:,}. Export fewer traces."))
 
 
 def _check(count: int, most: int, sentence: str) -> None:

@@ -79,7 +79,7 @@ def _entries(graph: CallGraph) -> list[EndpointKey]:
     """The endpoints with root requests, busiest first."""
     services = [key for key in graph.endpoints if graph.kinds[key[0]] in ("service", "proxy") and graph.endpoints[key].root_requests]
     if not services:
-        raise Mistake("file", N_("The traces have no root span: every span has a parent or follows from another span."))
+        raise Mistake("file", N_("The traces have no root span: every span has a parent or a FOLLOWS_FROM reference to another span."))
     return sorted(services, key=lambda key: (-graph.endpoints[key].root_requests, key))
 
 

@@ -22,11 +22,11 @@ SAID = {
     "CyclicCO": N_("Causal dependencies form a cycle: a value was read before it was written."),
     "WriteCOInitRead": N_("A client read the initial value, although a write causally precedes that read."),
     "WriteCORead": N_("A client read an old value, although a newer write causally precedes that read."),
-    "CyclicHB": N_("No order of the writes explains the reads, whether it is global or per client."),
-    "WriteHBInitRead": N_("No order of the writes explains the reads, whether it is global or per client."),
+    "CyclicHB": N_("No order of the writes explains the reads, even if each client may see a different order."),
+    "WriteHBInitRead": N_("No order of the writes explains the reads, even if each client may see a different order."),
     "read_your_writes": N_("{client} did not see its own write."),
     "monotonic_reads": N_("{client} read an older value after a newer one."),
-    "monotonic_writes": N_("{client} saw a write but missed an earlier write by the same client."),
+    "monotonic_writes": N_("{client} saw a write but missed an earlier write by the same writer."),
     "writes_follow_reads": N_("{client} saw a write but missed a value that the writer had read beforehand."),
 }
 HELD = {

@@ -52,7 +52,7 @@ def _of_object(history: History, kind: str, models: Sequence[str], steps: int) -
         found["convergence"] = _convergence(of_objects.comparable(history, kind))
     if len(asked) < len(MODELS):
         for model in asked:
-            found.setdefault(model, Verdict(model, UNKNOWN, N_("This model can only be checked for registers.")))
+            found.setdefault(model, Verdict(model, UNKNOWN, N_("This consistency model can be checked only for register histories.")))
     return [found[model] for model in asked if model in found]
 
 
@@ -82,8 +82,8 @@ def _implied(stronger: Verdict, model: str) -> Verdict | None:
     """Yes, because the stronger model says so."""
     if stronger.verdict != YES:
         return None
-    because = {"linearizable": N_("Implied by linearizability: the same order applies."),
-               "sequential": N_("Implied by sequential consistency: the same order applies."),
+    because = {"linearizable": N_("Implied by linearizability: the linearization order satisfies this model too."),
+               "sequential": N_("Implied by sequential consistency: the same order of operations satisfies this model too."),
                "causal": N_("Implied by causal consistency.")}
     template = stronger.template if stronger.template in because.values() else because[stronger.model]
     return Verdict(model, YES, template, witness=stronger.witness)

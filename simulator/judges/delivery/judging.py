@@ -32,7 +32,7 @@ SATISFIED = {
     "at_least_once": N_("No acknowledged record was skipped."),
     "at_most_once": N_("No record was read twice."),
     "in_order": N_("No consumer moved backwards or skipped a record, and records appear in the order they were sent."),
-    "one_log": N_("All clients saw the same record at each offset, and only records that were sent and not rejected."),
+    "one_log": N_("All clients saw the same record at each offset, and no client read a record that was rejected or never sent."),
 }
 UNSEEN = {
     "exactly_once": N_("No record was skipped or read twice. Unseen records (committed, but never read): {unseen:,}."),
@@ -53,7 +53,8 @@ VIOLATIONS = {
     "poll-skip": N_("{partition}: {client} read offset {first} and then {second}, skipping {between}."),
     "nonmonotonic-send": N_("{partition}: record {one} was sent before {other} but appears after it (at offset {second}, versus {first})."),
 }
-OVERWRITTEN = N_("{partition}: record {record} was acknowledged at offset {offset} and never read: {client} read record {other} there.")
+OVERWRITTEN = N_("{partition}: record {record} was acknowledged at offset {offset} but never read; {client} read record {other} at that "
+                 "offset instead.")
 TORN = N_("{partition}: torn transaction. Record {other} was read, so the transaction committed, but record {record} from the same "
           "transaction was never read, although {client} read offset {last}.")
 OVERTAKEN = N_("{partition}: record {record} was acknowledged and never read, but {client} read record {other}, which was sent after it.")

@@ -199,8 +199,8 @@ def _recorded_classes(classes, recording) -> list[np.ndarray]:
                 raise InputMissing(f"config.classes.{index}.endpoint", sentence, endpoint=one.endpoint)
             class_of[place] = index
     if all(one.endpoint for one in classes) and (class_of < 0).any():
-        raise InputMissing("config.classes", N_("Some endpoints have no request class. Add a class without an endpoint to catch their "
-                                                "requests."))
+        raise InputMissing("config.classes", N_("Some endpoints have no request class. Add a catch-all class (one with no endpoint set) "
+                                                "for their requests."))
     return [class_of[recording.endpoint]]
 
 

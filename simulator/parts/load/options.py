@@ -22,7 +22,7 @@ def _rate(default: float, title: str) -> Any:
 
 def _mean_service(default: float = 10.0) -> Any:
     return quantity(default, N_("Mean service time"), "ms", ge=0.000_1, le=86_400_000,
-                    about=N_("Mean time that a request occupies a slot on a server with speed 1."))
+                    about=N_("Mean time to process one request on a server with a speed of 1, excluding queueing."))
 
 
 class Poisson(Option, title=N_("Poisson")):
@@ -33,7 +33,7 @@ class Poisson(Option, title=N_("Poisson")):
 
 
 class Deterministic(Option, title=N_("Evenly spaced")):
-    __doc__ = N_("One request exactly every 1 / rate seconds.")
+    __doc__ = N_("Requests arrive at a fixed interval of 1 / rate seconds.")
 
     law: Literal["deterministic"] = "deterministic"
     rate_per_s: float = _rate(800.0, N_("Rate"))
@@ -64,15 +64,16 @@ class RecordedArrivals(Option, title=N_("Recorded")):
                            description=N_("The key of an imported recording: 16 hexadecimal digits."),
                            json_schema_extra={"unit": "", "source": "", "input": "recording"})
     speed_up: float = quantity(1.0, N_("Speed-up"), ge=0.001, le=1000,
-                               about=N_("2 replays the recording in half the time; service times are unchanged."))
+                               about=N_("A value of 2 replays the recording in half the time; service times are unchanged."))
     part: Literal["all", "peak_hour"] = quantity(
         "all", N_("Time range"), about=N_("Replay the whole recording, or only its busiest hour."),
         labels={"all": N_("Whole recording"), "peak_hour": N_("Peak hour")})
     growth: float = quantity(1.0, N_("Traffic multiplier"), ge=0.01, le=100, about=N_(
-        "1.5 adds 50 % more requests, resampled from the recording."))
+        "A value of 1.5 adds 50 % more requests, resampled from the recording."))
     repeated: bool = quantity(False, N_("Loop"), about=N_("Restarts the recording when it ends, like a repeating daily cycle."))
     resampled: bool = quantity(False, N_("Resample the day"), about=N_(
-        "Each seed builds a different day from blocks of the recording. Experiments always do this, regardless of this setting."))
+        "Builds a different day of traffic for each seed by resampling blocks of the recording. Experiments always resample, regardless "
+        "of this setting."))
 
 
 class Curve(Option, title=N_("Custom curve")):
@@ -114,15 +115,15 @@ CLOSED_RATE = N_("With closed-loop clients, the load is determined by the number
 
 
 class Closed(Option, title=N_("Closed-loop clients")):
-    __doc__ = N_("A fixed number of clients, each of which sends a request, waits for the response and pauses for a think time. Slow "
-                 "responses slow the clients down, so a queue never exceeds the number of clients.")
+    __doc__ = N_("A fixed number of clients, each of which sends a request, waits for the response and pauses (the think time) before "
+                 "sending the next. Slow responses slow the clients down, so the queue length never exceeds the number of clients.")
 
     law: Literal["closed"] = "closed"
     clients: int = quantity(100, N_("Clients"), ge=1, le=100_000, source=KLEINROCK)
     think: Literal["exponential", "constant"] = quantity(
         "exponential", N_("Think time"), labels={"exponential": N_("Exponential"), "constant": N_("Constant")})
     think_ms: float = quantity(1000.0, N_("Mean think time"), "ms", ge=0, le=86_400_000,
-                               about=N_("Time from a response, error or timeout to the client's next request."))
+                               about=N_("How long a client waits after a response, error or timeout before sending its next request."))
 
 
 class Exponential(Option, title=N_("Exponential")):
@@ -140,7 +141,8 @@ class DeterministicService(Option, title=N_("Constant")):
 
 
 class Erlang(Option, title=N_("Erlang")):
-    __doc__ = N_("A sum of identical exponential stages, less variable than a single exponential: variance / mean squared = 1 / stages.")
+    __doc__ = N_("The sum of several identical exponential stages. It varies less than an exponential distribution: the squared "
+                 "coefficient of variation is 1 divided by the number of stages.")
 
     law: Literal["erlang"] = "erlang"
     mean_ms: float = _mean_service()
@@ -153,7 +155,8 @@ class Hyperexponential(Option, title=N_("Hyperexponential")):
     law: Literal["hyperexponential"] = "hyperexponential"
     mean_ms: float = _mean_service()
     scv: float = quantity(4.0, N_("Squared coefficient of variation"), ge=1, le=10_000,
-                          about=N_("Variance over mean squared: 1 is exponential, larger is more variable."))
+                          about=N_("The variance divided by the square of the mean. An exponential distribution has 1; larger values "
+                                   "mean more variable service times."))
 
 
 class BoundedPareto(Option, title=N_("Bounded Pareto")):
@@ -222,8 +225,8 @@ class Sources(Option, title=N_("Sources")):
     population: int = quantity(0, N_("Number of sources"), ge=0, le=1_000_000,
                                about=N_("0: every request comes from a different source."))
     skew: float = quantity(0.0, N_("Skew"), ge=0.0, le=5.0,
-                           about=N_("Zipf exponent. 0: all sources send at the same rate. 1: the second source sends at half the rate "
-                                    "of the first, the third at a third, and so on."))
+                           about=N_("The Zipf exponent. At 0, all sources send at the same rate. At 1, the second source sends at half "
+                                    "the rate of the first, the third at one third of that rate, and so on."))
 
 
 class Attack(Option, title=N_("Attacks")):
@@ -233,10 +236,12 @@ class Attack(Option, title=N_("Attacks")):
     start_s: float = quantity(20.0, N_("Start time"), "s", ge=0, le=LONGEST_S)
     length_s: float = quantity(10.0, N_("Duration"), "s", ge=0.001, le=LONGEST_S)
     rate_per_s: float = quantity(1000.0, N_("Rate"), "1/s", ge=0.001, le=10_000_000)
-    sources: int = quantity(1, N_("Sources"), ge=1, le=1_000_000, about=N_("1: a single machine (DoS); many: a botnet (DDoS)."))
+    sources: int = quantity(1, N_("Sources"), ge=1, le=1_000_000, about=N_(
+        "Use 1 for an attack from a single machine (DoS), or a large number for a botnet (DDoS)."))
     demand: float = quantity(1.0, N_("Work multiplier"), ge=0.000_1, le=10_000,
                              about=N_("Multiplies the sampled service time of each attack request."))
-    priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve higher values first."))
+    priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve requests with a higher "
+                                                                     "priority value first."))
 
 
 Arrivals = Annotated[Poisson | Deterministic | Bursty | RecordedArrivals | Curve | Closed, Field(discriminator="law")]

@@ -80,7 +80,7 @@ def delete_challenge(challenge: Challenge, who: Who) -> None:
     """Delete a challenge. Raises Mistake (409) if it has submissions, which the teacher's results would lose."""
     _needs_own(challenge, who)
     if challenge.hand_ins.exists():
-        sentence = N_("This challenge has submissions. Delete the assignments that include it first.")
+        sentence = N_("This challenge has submissions. Before deleting it, delete the assignments that include it.")
         raise Mistake("key", sentence, status=409)
     challenge.delete()
 

@@ -77,7 +77,7 @@ def claim(experiment: Experiment) -> ExperimentChunk | None:
 
 
 def _given_up(experiment: Experiment, chunk: ExperimentChunk) -> Phrase:
-    sentence = N_("The experiment was aborted because the worker crashed on cell {cell} (crashes: {count}).")
+    sentence = N_("The experiment was aborted because the worker crashed on configuration {cell} (crashes: {count}).")
     return Phrase(sentence, count=ATTEMPTS_AT_MOST, cell=stages.slot(experiment, chunk.number)[0])
 
 

@@ -48,5 +48,5 @@ def scenario_entries(who: Who) -> list[ScenarioEntry]:
 
 def tag_titles(tags: list[str]) -> list[str]:
     """The tags of a scenario as they are shown: a concept by its term in the current language, any other tag as it is."""
-    known = concept_entries()
-    return [known[tag]["title"] if tag in known else tag for tag in tags]
+    known = concepts()
+    return [in_language(known[tag].terms, get_language() or "en")[0] if tag in known else tag for tag in tags]

@@ -65,7 +65,7 @@ def proposed_hunt(document: dict, before: Hunt | None = None, faulty: str | None
 
 def wanted(model: str) -> str:
     """What must not be broken, in the language in force."""
-    return Phrase(N_("Every history satisfies this consistency model: {model}."), model=Phrase(TITLES[model])).say(gettext) if model else gettext(N_("The system's invariants."))
+    return Phrase(N_("Every history satisfies this consistency model: {model}."), model=Phrase(TITLES[model])).say(gettext) if model else gettext(N_("The system's invariants hold."))
 
 
 def cancel_hunt(hunt: Hunt, who: Who) -> None:

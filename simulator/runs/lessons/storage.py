@@ -118,7 +118,8 @@ def get(code: str) -> Lesson:
     """The lesson with this code, which may have ended. Raises Mistake if there is none."""
     lesson = find(code)
     if lesson is None:
-        raise Mistake("lesson", N_("No lesson has this code. The lesson may have ended, or the code may be mistyped."), status=404)
+        raise Mistake("lesson", N_("No lesson was found for this code. The lesson may have ended, or the code may be mistyped."),
+                      status=404)
     return lesson
 
 

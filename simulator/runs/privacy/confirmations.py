@@ -28,7 +28,7 @@ def deletion_warning(item: Owned, who: Who) -> Phrase | None:
         if isinstance(item, Comparison):
             branches += Run.objects.filter(parent__comparison=item, comparison=None).count()
         if branches:
-            return Phrase(N_("Branches: {count}. They will be kept but will lose the link to their parent."), count=branches)
+            return Phrase(N_("Branches: {count}. They will be kept, but will no longer link to their parent run."), count=branches)
     if isinstance(item, Recording):
         names = _named(_replaying(item), who)
         if names:
@@ -64,11 +64,11 @@ def disclosure_warning(item: Owned, already: Iterable[str] = ()) -> Phrase | Non
     if not names:
         return None
     if isinstance(item, Run | Comparison):  # a run can be exported with its requests
-        return Phrase(N_("Sharing this reveals the requests in a private recording and their arrival times: {names}."), names=names)
+        return Phrase(N_("Sharing this reveals the requests and arrival times in these private recordings: {names}."), names=names)
     if isinstance(item, Scenario):
-        return Phrase(N_("Sharing this scenario reveals its key, {key}, and statistics of a private recording: {names}."),
+        return Phrase(N_("Sharing this scenario reveals its key ({key}) and statistics from these private recordings: {names}."),
                       key=item.key, names=names)
-    return Phrase(N_("Sharing this reveals statistics of a private recording and results computed from it: {names}."), names=names)
+    return Phrase(N_("Sharing this reveals statistics and results derived from these private recordings: {names}."), names=names)
 
 
 def needs_consent(sentence: Phrase | None, confirmed: bool) -> None:

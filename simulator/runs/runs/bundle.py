@@ -49,7 +49,8 @@ def _bundle_of(run: Run, bytes_at_most: int) -> Bundle:
             found, last = block, middle
     found = found or _packed(run, STEPS[-1], LONGEST)
     if found is None:
-        sentence = N_("This run is too long for a single file, even with only some of its requests or messages. Reduce duration_s.")
+        sentence = N_("This run is too long to export as a single file, even if only some of its requests or messages are included. "
+                      "Reduce duration_s.")
         raise Mistake("run", sentence, status=413)
     return Bundle(found, STEPS[first][0])
 

@@ -114,7 +114,8 @@ def _step(one: Reason) -> dict:
 
 def _needs_story(run: Run) -> None:
     if registered()[run.document["system"]].kernel != "actors":
-        raise Mistake("run", N_("Explanations are only available for message-passing systems. This run has requests, not messages."), status=409)
+        raise Mistake("run", N_("Event explanations are only available for message-passing systems. This run simulates requests rather "
+                                "than individual messages."), status=409)
     if not run.unfinished and not run.segment_count:
         raise Mistake("run", N_("This run ended before anything was computed, so it has no events to explain."), status=409)
 
@@ -150,8 +151,8 @@ def _told(run: Run, until: Callable[[Chronicle], bool] = lambda _story: False) -
     playing = prepare(run)
     story = playing.story(until)
     if run.engine_version != engine_of(run.document) and playing.digest_of(run.engine_version, run.document["config"]) != run.digest:
-        sentence = N_("This run was computed by engine {older}, and engine {version} gives a different result. Export and re-import it, "
-                      "then request the explanation on the new run.")
+        sentence = N_("This run was computed with engine version {older}, and version {version} gives a different result. Export the "
+                      "run, import it again, and request the explanation on the imported run.")
         raise Mistake("run", Phrase(sentence, older=run.engine_version, version=engine_of(run.document)), status=409)
     facts = registered()[run.document["system"]]
     return Causality(story, facts.times, facts.story)

@@ -163,7 +163,7 @@ def _needs(run: Run, kernel: str, sentence: str) -> None:
     if run.unfinished:
         raise Mistake("run", sentence, status=409)
     if run.state != State.DONE:
-        sentence = N_("This run stopped early, so only its time series, document and HTML file can be exported.")
+        sentence = N_("This run stopped early, so it can only be exported as a time series, a run document or an HTML file.")
         raise Mistake("run", sentence, status=409)
 
 

@@ -162,7 +162,7 @@ def _describe_metric(goal: MeasureGoal, system: System) -> Phrase:
 def _check_metric(goal: MeasureGoal, evidence: Evidence) -> tuple[bool, Phrase]:
     row = metrics_of(evidence.document.facts, evidence.results).get(goal.measure)
     if row is None or row["after"] is None:
-        return False, Phrase(N_("This metric is not available for this run: latency is undefined when the system cannot sustain the load."))
+        return False, Phrase(N_("This metric is not available for this run: an overloaded system has no steady-state latency."))
     value = row["after"]
     within = (goal.at_most is None or value <= goal.at_most) and (goal.at_least is None or value >= goal.at_least)
     return within, Phrase(N_("{title}: {value}"), title=Phrase(row["title"]), value=figure(value, row["unit"]))
@@ -210,7 +210,7 @@ def _check_servers(goal: ServersGoal, evidence: Evidence) -> tuple[bool, Phrase]
 
 @describe_goal.register
 def _describe_bug(_goal: BugGoal, _system: System) -> Phrase:
-    return Phrase(N_("Identify the missing rule."))
+    return Phrase(N_("Identify the protocol rule that the planted bug omits."))
 
 
 @_check.register

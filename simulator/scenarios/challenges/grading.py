@@ -64,4 +64,4 @@ def require_solved(judgement: Grade) -> None:
     """Raise Mistake with the first unmet goal or rule if the stored solution does not pass."""
     if not judgement.met:
         missing = next(finding.sentence for finding in judgement.findings if not finding.met)
-        raise Mistake("solution", Phrase(N_("The solution does not pass: {missing}"), missing=missing))
+        raise Mistake("solution", Phrase(N_("The solution does not pass the challenge: {missing}"), missing=missing))

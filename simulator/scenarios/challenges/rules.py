@@ -64,7 +64,7 @@ def check_rules(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) ->
 def _check_setup(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[Finding]:
     document, config = evidence.document, scenario.config
     if any(getattr(document, name) != getattr(scenario, name) for name in LOCKED_FIELDS):
-        return [_violation(Phrase(N_("This run uses a different setup. Start from the challenge page.")))]
+        return [_violation(Phrase(N_("This run's setup differs from the challenge's. Start a new run from the challenge page.")))]
     for option in rules.options:
         try:
             value = value_at(document.config, option.path)

@@ -9,51 +9,55 @@ from simulator.scenarios.experiments.sizing import LOOK, looks
 from simulator.scenarios.experiments.verdicts import objective_of
 from simulator.scenarios.mistake import Phrase
 
-SEEDS_ALIKE = N_("For each seed, all cells get the same arrivals and service times (common random numbers).")
+SEEDS_ALIKE = N_("For each seed, all configurations get the same arrivals and service times (common random numbers).")
 INTERVALS = N_("Intervals are 95 % confidence intervals (Student's t) over independent seeds.")
-ANOTHER_DAY = N_("Each seed resamples a day from blocks of the recording, keeping each block near its time of day. The number of blocks "
-                 "is twice the cube root of the request count. Daily volume varies by up to 10 % in either direction.")
+ANOTHER_DAY = N_("Each seed generates a new day of traffic by resampling blocks of the recording (block bootstrap). Each block stays "
+                 "near its original time of day. The number of blocks is twice the cube root of the request count. Daily volume varies "
+                 "by up to 10 % in either direction.")
 TOMORROW = N_("The intervals cover 95 % of the resampled days (Student's t). More seeds barely narrow them, because only one day was "
               "recorded. Results for a weekday do not apply to a Sunday.")
 SAME_DAY = N_("Every seed replays the recording unchanged, so the intervals do not apply to other days.")
 PERCENTILES = N_("Percentiles are computed from the pooled requests of all seeds and are accurate to 0.2 %. Their intervals come from "
                  "the per-seed percentiles.")
-UNSTABLE = N_("A cell is unstable if its mean load exceeds the capacity of all servers, or of a server that gets a fixed share. It is "
-              "also unstable if queues keep growing in at least two seeds and at least a fifth of all seeds. Unstable cells report no "
-              "latency. Below that threshold, unstable seeds are counted but excluded from the latencies.")
-LATENCY = N_("Latencies cover successful requests only; the rest count as failed.")
-PILOT = N_("The warm-up period is discarded. MSER-5 (batches of 5) estimates it from the number of requests in the system during a "
-           "pilot run of each cell, on a separate seed. At least {share} % of the run is discarded.")
-PILOT_TOGETHER = N_("Cells that are compared use the same warm-up period: the longest found in their pilot runs.")
-FROM_THE_START = N_("Each replication is measured from the start.")
+UNSTABLE = N_("A configuration is unstable if its mean load exceeds the total server capacity, or overloads a server that gets a fixed "
+              "share of the requests. It is also unstable if queues keep growing in at least two seeds and at least a fifth of all "
+              "seeds. No latency is reported for an unstable configuration. If fewer seeds are unstable, they are counted but excluded "
+              "from the latency statistics.")
+LATENCY = N_("Latency statistics include only successful requests. All other requests count as failed.")
+PILOT = N_("The warm-up period is discarded. Its length is estimated with the MSER-5 rule (batches of 5) from the number of requests in "
+           "the system during a pilot run of each configuration, which uses a separate seed. At least {share} % of the run is "
+           "discarded.")
+PILOT_TOGETHER = N_("Configurations that are compared with each other use the same warm-up period: the longest found in their pilot runs.")
+FROM_THE_START = N_("Each replication is measured from the start, with no warm-up period.")
 WARM_UP_TOLD = N_("The first {seconds} s of each replication are discarded.")
 SETTLES_NEVER = N_("Scheduled events (actions, a custom or recorded load curve, attacks) occur in every replication, so no steady state "
                    "is assumed: averages cover the whole measurement period.")
 PAIRED = N_("Differences are paired by seed. Significance is tested at the 5 % level, with Holm correction across all pairs for each "
             "point and metric.")
-LEADERS_ONLY = N_("There are too many values to compare every pair, so each value is compared only with the values that have the best "
-                  "means.")
-KNEE = N_("The knee is the tested load that maximises throughput / mean latency (Kleinrock's power).")
+LEADERS_ONLY = N_("There are too many configurations to compare every pair, so each is compared only with those that have the best means.")
+KNEE = N_("The knee is the tested load with the highest ratio of throughput to mean latency (Kleinrock's power metric).")
 SERVED = N_("A load counts as sustained if all queues are stable and at most {most} % of requests fail.")
-LARGEST = N_("The highest sustained load is the last tested load before the first one that is not sustained.")
-MONOTONE = N_("Adding servers is assumed never to make results worse, so a binary search tests only some server counts.")
-MORE_LOAD = N_("A higher load is assumed never to improve results, so a binary search tests only some loads.")
-SHARE = N_("A request is on time if it succeeds within the latency threshold. Failed requests and all requests of an unstable seed "
-           "count as late.")
-LOOKS = N_("Each server count is tested after every {look} seeds, up to {most} times, at {confidence} % confidence per test (95 % "
-           "overall). A count that is still undecided after all seeds is treated as insufficient.")
-LOADS_LOOKED = N_("Each load is tested after every {look} seeds, up to {most} times, at {confidence} % confidence per test (95 % "
-                  "overall). A load that is still undecided after all seeds is treated as too high.")
+LARGEST = N_("The highest sustained load is the highest tested load such that it and all lower tested loads are sustained.")
+MONOTONE = N_("The binary search tests only some server counts. It assumes that adding servers never makes the results worse.")
+MORE_LOAD = N_("The binary search tests only some loads. It assumes that a higher load never improves the results.")
+SHARE = N_("A request is on time if it succeeds within the latency threshold. Failed requests count as late, as do all requests in a "
+           "replication whose queues keep growing.")
+LOOKS = N_("For each server count, a statistical test is run after every {look} seeds, up to {most} times, at {confidence} % confidence "
+           "per test (95 % overall). If the result is still inconclusive after all seeds, that server count is treated as "
+           "insufficient.")
+LOADS_LOOKED = N_("For each load, a statistical test is run after every {look} seeds, up to {most} times, at {confidence} % confidence "
+                  "per test (95 % overall). If the result is still inconclusive after all seeds, that load is treated as too high.")
 ONE_LOST = N_("One of these servers is down for the whole run: it crashes at the start, and at least {share} % of each run is discarded "
               "as warm-up.")
 LOST = N_("{lost} of these servers are down for the whole run: they crash at the start, and at least {share} % of each run is discarded "
           "as warm-up.")
-SEEDS_SAME = N_("All cells use the same seeds. Each replication is a complete run, and its metrics are taken at the end.")
-NO_VALUE = N_("Means include only seeds that produced a value. A configuration with a missing value in any seed is not ranked on that "
-              "metric.")
-PROMISES = N_("All invariants are checked in every replication. Replications with a violation are counted and remain in the means.")
-AMONG_BEST = N_("Configurations are ranked by their means. Those ranked above the first one that is significantly worse than another "
-                "count as the best.")
+SEEDS_SAME = N_("All configurations use the same seeds. Each replication is a complete run, and its metrics are taken at the end.")
+NO_VALUE = N_("The mean of a metric includes only the seeds that produced a value for it. If any seed produced no value, the "
+              "configuration is not ranked on that metric.")
+PROMISES = N_("All invariants are checked in every replication. Replications that violate an invariant are counted, and their results "
+              "are still included in the means.")
+AMONG_BEST = N_("Configurations are ranked by their means. Going down the ranking, configurations are tied for best until one is "
+                "significantly worse than another configuration.")
 
 
 def metric_assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:

@@ -35,12 +35,12 @@ def check_axes(document: ScenarioDocument, axes: Sequence[dict]) -> list[Scenari
     paths = [axis["path"] for axis in axes]
     count = prod(len(axis["values"]) for axis in axes)
     if count > CELLS_AT_MOST:
-        sentence = N_("axes must produce at most {most:,} cells in total, not {count:,}.")
+        sentence = N_("axes must produce at most {most:,} configurations in total, not {count:,}.")
         raise Mistake("axes", Phrase(sentence, most=CELLS_AT_MOST, count=count), status=413)
     for number, axis in enumerate(axes):
         field = f"axes.{number}"
         if axis["path"] in paths[:number]:
-            raise Mistake(f"{field}.path", Phrase(N_("{field} repeats the option of an earlier axis. Choose a different option."), field=f"{field}.path"))
+            raise Mistake(f"{field}.path", Phrase(N_("{field} is already used by an earlier axis. Choose a different option."), field=f"{field}.path"))
         if axis["path"].split(".")[0] not in document.config:
             raise _no_option(f"{field}.path", axis["path"].split("."))
         spelled = [json.dumps(value, sort_keys=True) for value in axis["values"]]

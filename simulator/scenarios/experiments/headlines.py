@@ -57,7 +57,8 @@ def headline(document: ScenarioDocument, plan: Plan, answer: LatencyAnswer, cell
         points = answer["points"]
         sentences += _one_point(points[0], cells, measure, name) if len(points) == 1 else [_many_points(points, measure, name)]
     if not sentences:
-        sentences.append(Phrase(N_("The load is sustained in {served} of {count} cells."), served=answer["served"], count=len(cells)))
+        sentences.append(Phrase(N_("The load is sustained in {served} of {count} configurations."), served=answer["served"],
+                                count=len(cells)))
     return joined(sentences)
 
 

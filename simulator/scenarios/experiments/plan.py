@@ -210,7 +210,7 @@ def _check_kind(document: ScenarioDocument, plan: dict) -> None:
     if any(axis["path"] == sizing["servers"] for axis in plan["axes"]):
         raise Mistake("sizing.servers", N_("sizing.servers must not be an option that is also used as an axis."))
     if len(list(cells(plan["axes"]))) > SIZED_AT_MOST:
-        sentence = N_("axes must produce at most {most:,} cells in total, not {count:,}.")
+        sentence = N_("axes must produce at most {most:,} configurations in total, not {count:,}.")
         raise Mistake("axes", Phrase(sentence, most=SIZED_AT_MOST, count=len(list(cells(plan["axes"])))), status=413)
     if sizing.get("largest"):
         if sizing["lost"]:

@@ -28,14 +28,14 @@ from simulator.scenarios.mistake import Phrase
 BEST = N_("{subject}: best with {best}; significantly worse with {behind}.")
 HIGHEST = N_("{subject}: highest with {best}; significantly lower with {behind}.")
 NO_DIFFERENCE = N_("{subject}: no significant difference between the {count} configurations.")
-ONLY = N_("{subject}: only {best} has a value in every seed.")
-ALL_INCOMPLETE = N_("{subject}: every configuration has seeds with no value.")
+ONLY = N_("{subject}: only {best} produced a value for every seed.")
+ALL_INCOMPLETE = N_("{subject}: no configuration produced a value for every seed.")
 UNRANKED: dict[Literal["undecided", "lacking"], str] = {
     "undecided": N_("Too uncertain to rank: {names}."),
-    "lacking": N_("Not ranked because some seeds have no value: {names}."),
+    "lacking": N_("Not ranked because some seeds produced no value: {names}."),
 }
 MEAN = N_("{subject}: {mean} on average.")
-NO_VALUE = N_("{subject}: no seed has a value.")
+NO_VALUE = N_("{subject}: no seed produced a value.")
 AT = N_("{metric} (with {places})")
 EVERYWHERE = N_("{metric} at all {count} points")
 ELSEWHERE = N_("Other points with a different ranking: {count}.")

@@ -184,7 +184,7 @@ def _answer(document: ScenarioDocument, plan: dict, found: Sequence[dict]) -> Ph
     if not all(size["over"] for size in found):
         return Phrase(N_("Searching for the minimum number of {what} needed to serve {share} % of requests within {below} ms."), **promise)
     if not enough:
-        sentence = N_("No number of {what} up to {high} can serve {share} % of requests within {below} ms.")
+        sentence = N_("Even with the maximum number of {what} ({high}), the system cannot serve {share} % of requests within {below} ms.")
         return Phrase(sentence, high=sizing["high"], **promise)
     fewest = min(size["servers"] for size in enough)
     if not plan["axes"]:

@@ -29,10 +29,11 @@ _GIVEN = N_("A replay on {servers} servers with {strategy}")
 _FOUND = N_("The best fit for the log is {servers} servers with {strategy}. A replay on that setup")
 VERDICTS = {
     "good": N_("{replay} matches the logged latencies, including at peak load. The model is reliable."),
-    "rough": N_("{replay} roughly matches the logged latencies. The ranking of strategies is more reliable than individual numbers."),
+    "rough": N_("{replay} roughly matches the logged latencies. Use this model to rank strategies rather than to predict exact latencies."),
     "poor": N_("{replay} does not match the log. Latencies from this model are unreliable."),
     "unhurried": N_("{replay} slows down at peak load, but the logged latencies barely change. Latencies from this model are "
-                    "unreliable. If each server handles several requests concurrently, enter the total number of workers instead."),
+                    "unreliable. If each server handles several requests concurrently, enter the total number of workers as the number "
+                    "of servers."),
 }
 
 

@@ -171,7 +171,7 @@ THREAT_METRICS = {
     ThreatKind.FORGED_RESPONSE: ("forged", N_("Spoofed responses accepted")),
     ThreatKind.TAMPERED_CALL: ("changed", N_("Tampered messages accepted")),
     ThreatKind.BYZANTINE_REPLICA: ("lying", N_("Forged values read")),
-    ThreatKind.STOLEN_TOKEN: ("stolen", N_("Stolen-token requests served")),
+    ThreatKind.STOLEN_TOKEN: ("stolen", N_("Requests served with stolen tokens")),
 }
 """(key, title) of the metric that counts successful attacks."""
 

@@ -12,7 +12,7 @@ UNSATURATED = {
     "threads": N_("No component is saturated. {part} would saturate first: {share} % of its threads are in use."),
     "connections": N_("No component is saturated. {part} would saturate first: {share} % of its connections are in use."),
     "concurrency": N_("No component is saturated. {part} would saturate first: it is at {share} % of its concurrency limit."),
-    "deliveries": N_("No component is saturated. {part} would saturate first: it is at {share} % of its limit on concurrent deliveries."),
+    "deliveries": N_("No component is saturated. {part} would saturate first: it is at {share} % of its concurrent delivery limit."),
     "memory": N_("No component is saturated. {part} would saturate first: {share} % of its memory is in use."),
     "account": N_("No component is saturated. The account concurrency limit would be reached first: {share} % of it is in use, mostly "
                   "by {part}."),
@@ -32,19 +32,20 @@ QUEUED_BY_RESOURCE = {
     "deliveries": N_("{part} is at its limit on concurrent deliveries; {count} messages are queued there."),
     "memory": N_("{part} is out of memory; {count} requests are queued there."),
     "rate_limit": N_("{part} has hit a rate limit and is delaying {count} requests."),
-    "single_flight": N_("{count} requests are queued at {part} behind single-flight fetches that keep failing."),
-    "scaling": N_("{part} cannot start environments fast enough; {count} requests are queued there."),
+    "single_flight": N_("{count} requests are queued at {part}, waiting for coalesced (single-flight) fetches that keep failing."),
+    "scaling": N_("{part} cannot start execution environments fast enough; {count} requests are queued there."),
 }
 REFUSED_BY_RESOURCE = {
     "threads": N_("{part} is out of threads and rejects {share} % of its calls."),
     "connections": N_("{part} is out of connections and rejects {share} % of its calls."),
-    "concurrency": N_("{part} is at its concurrency limit and throttles {share} % of its calls."),
-    "scaling": N_("{part} cannot start environments fast enough and throttles {share} % of its calls."),
+    "concurrency": N_("{part} is at its concurrency limit and throttles {share} % of its invocations."),
+    "scaling": N_("{part} cannot start execution environments fast enough and throttles {share} % of its invocations."),
     "memory": N_("{part} is out of memory and rejects {share} % of its calls."),
-    "streams": N_("{part} is at its limit on streams per connection and rejects {share} % of its calls."),
+    "streams": N_("{part} has reached its limit of concurrent streams per connection and rejects {share} % of its calls."),
     "rate_limit": N_("{part} has hit a rate limit and throttles {share} % of its calls."),
 }
-ACCOUNT_FULL = N_("The account concurrency limit is exhausted, mostly by {part}; {where} throttles {share} % of its calls.")
+ACCOUNT_FULL = N_("The account concurrency limit has been reached, and {part} is using the largest share. As a result, {share} % of the "
+                  "invocations of {where} are throttled.")
 FAULTY = {
     "paused": (N_("{part} is not responding."), N_("{part} is not responding; {count} requests are waiting for it."),
                N_("{part} is not responding; {count} messages are queued in {where}.")),
@@ -58,7 +59,7 @@ CUT_OFF = N_("{where} cannot reach {part}; {count} requests are waiting for it."
 FAILING = {
     "slow": N_("{part} is too slow: {share} % of the calls to {failing} time out."),
     "errors": N_("{part} returns errors for {share} % of its calls."),
-    "network": N_("Network delay to {part} makes {share} % of the calls to {failing} time out."),
+    "network": N_("Because of the network delay to {part}, {share} % of the calls to {failing} time out."),
 }
 FAILING_WITH_QUEUE = {
     "slow": (N_("{part} is too slow: {share} % of the calls to {failing} time out, and {count} requests are queued at {where}."),
@@ -66,8 +67,10 @@ FAILING_WITH_QUEUE = {
     "errors": (N_("{part} returns errors for {share} % of its calls, and {count} requests are queued at {where}."),
                N_("{part} returns errors for {share} % of its calls, and {count} messages are queued in {where}.")),
     "network": (
-        N_("Network delay to {part} makes {share} % of the calls to {failing} time out, and {count} requests are queued at {where}."),
-        N_("Network delay to {part} makes {share} % of the calls to {failing} time out, and {count} messages are queued in {where}.")),
+        N_("Because of the network delay to {part}, {share} % of the calls to {failing} time out, and {count} requests are queued at "
+           "{where}."),
+        N_("Because of the network delay to {part}, {share} % of the calls to {failing} time out, and {count} messages are queued in "
+           "{where}.")),
 }
 """(with requests, with messages)."""
 STORED = N_("Unstable: the load on {part} exceeds its capacity, so its queues grow without bound.")

@@ -32,16 +32,17 @@ BUGS = {
                          "left."),
     "undoes_once": N_("A saga attempts each compensation only once instead of retrying until it succeeds."),
     "forgets_what_it_did": N_("A service does not deduplicate requests, so a repeated request is executed twice."),
-    "saves_up_growth": N_("Functions accumulate unused scaling allowance without limit."),
+    "saves_up_growth": N_("A function's unused scaling quota accumulates without limit, so it can later scale out faster than allowed."),
     "marks_before_it_sends": N_("The outbox relay marks a message as sent before sending it."),
     "believes_all": N_("Signatures, replica responses and token expiry are checked, but the results are ignored."),
     "takes_any_cookie": N_("A gateway accepts any SYN cookie without validating it."),
     "one_limit_for_all": N_("A gateway treats the proxy's IP address as the address of every client."),
     "refuses_after_work": N_("A gateway checks its rate limit only after processing the request."),
-    "crowds_environments": N_("An execution environment accepts one call more than its concurrency limit."),
+    "crowds_environments": N_("An execution environment accepts one more invocation than its concurrency limit allows."),
     "lends_what_is_reserved": N_("A function's reserved concurrency is lent to other functions."),
-    "overlooks_slow_starts": N_("A function's timeout does not include the time of a retried cold start."),
-    "mixes_tenants": N_("An idle environment is reused by any function, with the previous function's global state still in it."),
+    "overlooks_slow_starts": N_("The time spent retrying a cold start is not counted towards the function's timeout."),
+    "mixes_tenants": N_("An idle execution environment can be reused by a different function, which then sees the previous function's "
+                        "global state."),
     "forgets_events": N_("A queue loses accepted messages when it crashes."),
     "keeps_what_was_written": N_("A cache keeps serving the stale value after a write passes through it."),
 }
@@ -51,11 +52,11 @@ class Zones(Option, title=N_("Zones")):
     __doc__ = N_("Availability zones: data centres, or isolated sections of a data centre.")
 
     count: int = quantity(1, N_("Count"), ge=1, le=16)
-    cross_ms: float = quantity(0.0, N_("Extra cross-zone delay"), "ms", ge=0, le=3_600_000, about=N_("In each direction."))
+    cross_ms: float = quantity(0.0, N_("Extra cross-zone delay"), "ms", ge=0, le=3_600_000, about=N_("Applies in each direction."))
 
 
 class Agreement(Option, title=N_("Atomic groups (sagas)")):
-    __doc__ = N_("Side effects that are all-or-nothing: for each request, eventually all of them apply or none does.")
+    __doc__ = N_("Groups of side effects that must be atomic: for each request, eventually either all of them take effect or none does.")
 
     deeds: list[str] = quantity([], N_("Side effects"), min_length=2, max_length=10)
     within_s: float = quantity(10.0, N_("Grace period"), "s", ge=0.001, le=86_400, about=N_(
@@ -77,8 +78,9 @@ class Config(Option, title=N_("Architecture")):
     zones: Zones = quantity(Zones(), N_("Zones"))
     detection_ms: float = quantity(500.0, N_("Detection time"), "ms", ge=0, le=3_600_000, about=N_(
         "How long callers take to detect that an instance has crashed or restarted and to update their routing."))
-    finishes_late_work: bool = quantity(False, N_("Finish work past the deadline"), only_set=True, about=N_(
-        "Work that is running at the client's deadline continues, as in code that never checks for cancellation. Off: it is cancelled."))
+    finishes_late_work: bool = quantity(False, N_("Continue work after the deadline"), only_set=True, about=N_(
+        "Work in progress continues after the client's deadline expires, as in code that never checks for cancellation. Off: the work "
+        "is cancelled at the deadline."))
     agreements: list[Agreement] = quantity([], N_("Atomic groups (sagas)"), max_length=10)
     threats: Threats = quantity(Threats(), N_("Threats"), exclude_if=is_default)
     functions_at_work: int | None = quantity(

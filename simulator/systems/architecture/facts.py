@@ -79,32 +79,34 @@ ARCHITECTURE = System(
               *[Measure(f"metrics.{name}", better=-1) for name, _title in THREAT_METRICS.values()],
               Measure("metrics.twice", better=-1),
               Measure("metrics.cost_per_h", better=-1), Measure("stable", N_("No queue grows without bound"), "yes", 1)),
-    unjudged=N_("Clients request pages and place orders instead of reading and writing single values, so there is no history for a "
-                "consistency checker. Correctness is checked by the invariants instead."),
+    unjudged=N_("Clients request pages and place orders rather than reading and writing individual keys, so there is no history for a "
+                "consistency checker to analyse. Correctness is checked with invariants instead."),
     sources=("gRPC, proposals A6 and A9", "H. Garcia-Molina, K. Salem, Sagas, SIGMOD 1987",
              "L. Kleinrock, Queueing Systems, volume 1, 1975"),
     modelled=(
         N_("CPU cores, thread pools, backlogs and network delay; sequential, parallel and probabilistic calls."),
         N_("Per-attempt timeouts and deadline propagation. Work is cancelled when the client's deadline expires (this can be turned off)."),
         N_("Retries with exponential backoff and gRPC's retry budget. Full jitter by default, or gRPC's 20 % jitter."),
-        N_("Caches with keys, capacity, TTL and single-flight; databases with a primary, replication lag and failover."),
-        N_("Queues with redelivery; sagas that compensate even after the orchestrator crashes; side effects that must happen at most "
-           "once."),
-        N_("Dual writes to a database and a queue, with or without a transactional outbox; spoofed responses, tampered and replayed "
-           "messages, Byzantine replicas, stolen tokens, and their mitigations."),
-        N_("Serverless functions with cold starts, limits, timeouts and list prices, with presets for three providers; event redelivery."),
+        N_("Caches with per-key entries, a size limit, TTLs and request coalescing (single-flight); databases with a primary, "
+           "replication lag and failover."),
+        N_("Queues with redelivery; sagas that run their compensations even after the orchestrator crashes; side effects that must not "
+           "happen more than once."),
+        N_("Dual writes to a database and a queue, with or without a transactional outbox. Attacks and their mitigations: spoofed "
+           "responses, tampered and replayed messages, Byzantine replicas and stolen tokens."),
+        N_("Serverless functions with cold starts, scaling and concurrency limits, timeouts and list prices, including presets for "
+           "three cloud providers; redelivery of events."),
         N_("Layer 4 and layer 7 load balancers. Gateways with TLS, authentication, load shedding, and limits per IP address, account "
            "and connection."),
-        N_("Memory limits on concurrent calls per instance, and group commit of disk writes."),
+        N_("Per-instance memory, which limits the number of concurrent calls; group commit of disk writes."),
         N_("Crashes, pauses, slow instances, link failures, message loss, availability zones and changing load."),
     ),
     left_out=(
-        N_("Status codes: every failure is retried and counts against the retry budget, whereas gRPC retries only selected codes and "
-           "has no per-attempt timeout."),
-        N_("Cancellation when an attempt times out: the server keeps processing the abandoned call."),
+        N_("Status codes: in this model, any failure can be retried and counts against the retry budget. Real gRPC retries only the "
+           "configured status codes and has no per-attempt timeout."),
+        N_("Cancellation when an attempt times out: in this model, the server keeps processing the abandoned call."),
         N_("Free tiers, and the rounding of billed time and memory."),
         N_("Bandwidth and serialization cost."),
-        N_("CPU cores of an execution environment: target utilisation is based on concurrent calls, not CPU time."),
+        N_("CPU cores of an execution environment: in this model, target utilisation is based on concurrent invocations, not CPU time."),
         N_("Out-of-memory kills, request priorities, and closing abusive connections."),
         N_("The data itself: a database tracks the version of each key, not its value."),
     ),

@@ -28,13 +28,14 @@ INVARIANTS = {
     Invariant.READ_YOUR_WRITES: _invariant(
         "reads_own_writes", N_("Read-your-writes: a user never reads a value older than their own last write.")),
     Invariant.SCALING_RATE: _invariant(
-        "starts_in_bounds", N_("Scaling limit: a function starts no more environments than its provider allows.")),
+        "starts_in_bounds", N_("Scaling limit: a function never starts execution environments faster than its provider allows.")),
     Invariant.ENVIRONMENT_CONCURRENCY: _invariant(
-        "room", N_("Per-environment concurrency: no environment handles more concurrent calls than its limit.")),
+        "room", N_("Per-environment concurrency: no execution environment handles more concurrent invocations than its limit allows.")),
     Invariant.ACCOUNT_LIMIT: _invariant(
-        "account", N_("Account concurrency: busy environments across all functions never exceed the account limit.")),
+        "account", N_("Account concurrency: the number of busy execution environments across all functions never exceeds the account "
+                      "limit.")),
     Invariant.FUNCTION_TIMEOUT: _invariant(
-        "time_out", N_("Function timeout: no call occupies an environment for longer than the timeout.")),
+        "time_out", N_("Function timeout: no invocation occupies an execution environment for longer than the timeout.")),
     Invariant.NO_LOST_MESSAGES: _invariant(
         "done_or_put_aside", N_("No message loss: every message a queue accepts is eventually processed or dead-lettered.")),
     Invariant.TENANT_ISOLATION: _invariant(
@@ -44,7 +45,7 @@ INVARIANTS = {
     Invariant.FAIR_RATE_LIMIT: _invariant(
         "fair_limits", N_("Fair rate limiting: a gateway never throttles a client that stays within its rate limit.")),
     Invariant.CHEAP_REFUSALS: _invariant(
-        "cheap_refusals", N_("Early rejection: a gateway throttles a request before doing any work on it.")),
+        "cheap_refusals", N_("Early rejection: a gateway applies its rate limit before doing any work on a request.")),
     Invariant.PUBLISHED: _invariant(
         "published", N_("Dual-write consistency: a message is eventually published for every row written, and every published message "
                         "has a matching row.")),
@@ -54,15 +55,16 @@ VIOLATION_TEXTS = {
     Invariant.AT_MOST_ONCE: N_("The side effect {about} happened twice for request {request}."),
     Invariant.ATOMICITY: N_("For request {request}, the atomic group containing {about} was only partly applied."),
     Invariant.READ_YOUR_WRITES: N_("Request {request} read a stale value of key {about} after the same user had written to it."),
-    Invariant.SCALING_RATE: N_("{about} started more environments than its scaling limit allows."),
+    Invariant.SCALING_RATE: N_("{about} started more execution environments than its scaling limit allows."),
     Invariant.FAIR_RATE_LIMIT: N_("{node} throttled request {request} although the client was within its rate limit."),
     Invariant.CHEAP_REFUSALS: N_("{node} throttled request {request} after already processing it."),
     Invariant.PUBLISHED: N_("{about} wrote a row for request {request}, but the message was never published."),
-    Invariant.ENVIRONMENT_CONCURRENCY: N_("An environment of {about} accepted request {request} in excess of its concurrency limit."),
-    Invariant.ACCOUNT_LIMIT: N_("{about} used an environment for request {request} although the account concurrency limit had been "
-                                "reached."),
-    Invariant.FUNCTION_TIMEOUT: N_("Request {request} occupied an environment of {about} for longer than the timeout."),
-    Invariant.TENANT_ISOLATION: N_("Request {request} saw another function's global state in an environment of {about}."),
+    Invariant.ENVIRONMENT_CONCURRENCY: N_("An execution environment of {about} accepted request {request} although it was already at "
+                                          "its concurrency limit."),
+    Invariant.ACCOUNT_LIMIT: N_("{about} used an execution environment for request {request} although the account concurrency limit had "
+                                "been reached."),
+    Invariant.FUNCTION_TIMEOUT: N_("Request {request} occupied an execution environment of {about} for longer than the function timeout."),
+    Invariant.TENANT_ISOLATION: N_("Request {request} saw another function's global state in an execution environment of {about}."),
     Invariant.NO_LOST_MESSAGES: N_("{about} lost the message for request {request} after accepting it."),
 }
 UNWRITTEN_TEXT = N_("{about} published a message for request {request}, but the row was never written.")
@@ -70,7 +72,7 @@ INTEGRITY_TEXTS = {
     ThreatKind.FORGED_RESPONSE: N_("{node} accepted a spoofed response to request {request}."),
     ThreatKind.TAMPERED_CALL: N_("A call from {node} for request {request} was tampered with in transit and was still accepted."),
     ThreatKind.BYZANTINE_REPLICA: N_("Request {request} read a forged value from a Byzantine replica."),
-    ThreatKind.STOLEN_TOKEN: N_("Request {request} from {node} was served with a stolen token that was no longer valid."),
+    ThreatKind.STOLEN_TOKEN: N_("Request {request} from {node} was served although its stolen token was no longer valid."),
     ThreatKind.FORGED_COOKIE: N_("{node} accepted request {request} with a SYN cookie that was never issued."),
 }
 _ABOUT_POOLS = (Invariant.SCALING_RATE, Invariant.ENVIRONMENT_CONCURRENCY, Invariant.ACCOUNT_LIMIT, Invariant.FUNCTION_TIMEOUT,

@@ -5,8 +5,8 @@ from simulator.systems.architecture.kernel.enums import Opcode, RetryMode
 from simulator.systems.architecture.program import Program
 from simulator.systems.architecture.result_types import UnusedLinkReport
 
-UNUSED = N_("The link from {source} to {target} has no effect: clients call the components listed in their requests (the asks field), "
-            "or the first component by default.")
+UNUSED = N_("The link from {source} to {target} has no effect, because these clients never call that component. Clients call only the "
+            "components listed in their requests (the “asks” field) or, by default, the first component.")
 
 
 def unused_link(program: Program) -> UnusedLinkReport:

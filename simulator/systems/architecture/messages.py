@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 
 class Call(NamedTuple):
-    """A call from one component to another. The attempt field is the attempt number."""
+    """A call from one component to another. The “attempt” field shows which attempt this is."""
 
     request: int
     endpoint: str

@@ -73,11 +73,14 @@ def _preset(key: str, title: str, about: str, values: Values) -> Preset:
 
 
 PRESETS = (
-    _preset("aws_lambda", "AWS Lambda", N_("One call per environment and up to 1,000 concurrent environments. Excess calls are throttled."),
+    _preset("aws_lambda", "AWS Lambda", N_("Each execution environment handles one invocation at a time, and up to 1,000 environments "
+                                           "run concurrently. Excess invocations are throttled."),
             LAMBDA_VALUES),
-    _preset("google_functions", "Google Cloud Run functions", N_("Excess calls are queued for up to 10 s, then throttled."), GOOGLE_VALUES),
+    _preset("google_functions", "Google Cloud Run functions", N_("Invocations over the limit are queued for up to 10 s, then throttled."),
+            GOOGLE_VALUES),
     _preset("azure_functions", N_("Azure Functions, Consumption plan, HTTP"),
-            N_("Adds one instance per second. Each handles many calls concurrently, and excess calls are queued."), AZURE_VALUES),
+            N_("Adds one instance per second. Each instance handles many invocations concurrently, and excess invocations are queued."),
+            AZURE_VALUES),
     _preset("azure_functions_queue", N_("Azure Functions, Consumption plan, queues"),
             N_("Adds one instance every 30 s. Each handles many messages concurrently."), AZURE_QUEUE_VALUES),
 )

@@ -72,8 +72,8 @@ class Publish(Option, title=N_("Write and publish")):
     way: Literal["write_first", "publish_first", "outbox"] = quantity(
         "write_first", N_("Pattern"), source="C. Richardson, Microservices Patterns, 2018, 3.3.7",
         labels={"write_first": N_("Write, then publish"), "publish_first": N_("Publish, then write"), "outbox": N_("Outbox")}, about=N_(
-            "Transactional outbox: the database stores the message in the same transaction as the row, and the message is resent until "
-            "the queue acknowledges it."))
+            "With a transactional outbox, the database stores the message in the same transaction as the row. The message is then sent "
+            "to the queue and retried until it is acknowledged."))
     within_s: float = quantity(5.0, N_("Grace period"), "s", ge=0.001, le=86_400, about=N_(
         "Consistency is checked once the system has been healthy for this long."))
 

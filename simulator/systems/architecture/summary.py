@@ -136,11 +136,11 @@ def _function_metrics(pool: Pool, function: FunctionPart, now_ns: int) -> list[M
     metrics = [metric(f"{name}_cold", N_("Cold starts"), int(pool.cold) / calls if calls else None, "share")]
     if function.concurrency or function.wait_s:
         waited = int(pool.waited) / calls if calls else None
-        metrics.append(metric(f"{name}_waited", N_("Calls queued for an environment"), waited, "share"))
+        metrics.append(metric(f"{name}_waited", N_("Queued invocations"), waited, "share"))
     metrics += [
         metric(f"{name}_busy", N_("Busy environments"), busy_area / span_ns),
         metric(f"{name}_idle", N_("Idle environments"), idle_area / span_ns),
-        metric(f"{name}_refused", N_("Calls throttled"), int(pool.refused)),
+        metric(f"{name}_refused", N_("Throttled invocations"), int(pool.refused)),
     ]
     if function.each_thing or function.learns:
         metrics.append(metric(f"{name}_idle_memory", N_("Cumulative idle memory"), function.memory_gb * idle_area / S, "GB s"))

@@ -35,7 +35,7 @@ class Alteration(Option, title=N_("Message tampering")):
     coded: bool = quantity(False, N_("Sign messages (HMAC)"), about=N_(
         "A tampered message fails verification. The receiver rejects it, and it is resent."))
     check_ms: float = quantity(0.05, N_("CPU time per verification"), "ms", ge=0, le=60_000,
-                               about=N_("Spent by the receiver on every call."))
+                               about=N_("CPU time that the receiver spends verifying each call."))
 
 
 class Replay(Option, title=N_("Replay attack")):
@@ -51,7 +51,8 @@ class Liars(Option, title=N_("Byzantine replicas")):
     __doc__ = N_("Some database replicas return the same forged value for every read.")
 
     store: str = quantity("", N_("Database"), max_length=40)
-    count: int = quantity(0, N_("Count"), ge=0, le=1000, about=N_("The highest-numbered instances are Byzantine. 0: none."))
+    count: int = quantity(0, N_("Count"), ge=0, le=1000, about=N_("Number of Byzantine replicas, chosen from the highest-numbered "
+                                                                  "instances. 0: none."))
     asked: int = quantity(1, N_("Replicas queried per read"), ge=1, le=16, about=N_(
         "Replicas are queried in parallel. Querying 2f + 1 is enough to tolerate f Byzantine replicas."))
     equal: int = quantity(1, N_("Matching replies required"), ge=1, le=16, about=N_(
@@ -67,7 +68,8 @@ class Theft(Option, title=N_("Stolen tokens")):
                              about=N_("When a token expires, its owner gets a new token."))
     refresh_ms: float = quantity(5.0, N_("Cost of a token refresh"), "ms", ge=0, le=60_000)
     revoked_s: float | None = quantity(None, N_("Revoked after"), "s", ge=0, le=86_400 * 90, about=N_(
-        "Time until the stolen tokens are added to a revocation list, which is checked on every request. Empty: no revocation list."))
+        "How long after the theft the tokens are added to a revocation list. The list is checked on every request. Empty: no revocation "
+        "list."))
     look_ms: float = quantity(0.1, N_("Cost of a revocation check"), "ms", ge=0, le=60_000)
 
 
@@ -109,5 +111,5 @@ def check_threats(threats: Threats, parts: Sequence[Drawn]) -> None:
         raise ValueError(N_("Only database instances can be Byzantine replicas."))
     instances = next(part.instances for part in parts if part.kind == "store" and part.name == lying.store)
     if not max(lying.count, lying.asked) <= instances or lying.equal > lying.asked:
-        raise ValueError(N_("A read cannot query more replicas than exist, and cannot require more matching replies than the number of "
-                            "replicas queried."))
+        raise ValueError(N_("Neither the number of Byzantine replicas nor the number of replicas queried may exceed the number of "
+                            "instances. A read also cannot require more matching replies than the number of replicas it queries."))

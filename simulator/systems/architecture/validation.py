@@ -84,7 +84,7 @@ def _check_target(component: Proxy | QueuePart, by_name: Mapping[str, Drawn], vi
     if target is None or target.kind == "clients":
         raise ValueError(N_("The target of a load balancer, cache or queue does not exist."))
     if component.name in visited:
-        raise ValueError(N_("Components forward to each other in a loop."))
+        raise ValueError(N_("The diagram has a forwarding loop: components forward calls to each other in a cycle."))
     if isinstance(target, Proxy):
         _check_target(target, by_name, (*visited, component.name))
 

@@ -17,15 +17,17 @@ GREENGRASS = "AWS IoT Greengrass, nucleus, mqtt.spooler."
 
 PLANTED_BUGS = {
     "forgets_packet_ids": N_("The receiver of a QoS 2 message does not store its packet ID, so it forwards every duplicate."),
-    "forgets_when_sent": N_("A queue discards a message when it is sent instead of when it is acknowledged."),
+    "forgets_when_sent": N_("A queue discards a message as soon as it is sent, instead of waiting for the acknowledgement."),
     "drops_silently": N_("A full queue drops messages without counting them."),
     "control_needs_uplink": N_("A site handles alarms only while it is connected to the region."),
-    "vectors_are_summed": N_("Version vectors are compared by their sums, so one of two concurrent writes appears to be newer."),
-    "silence_is_health": N_("A rollout advances to the next wave if no failures are reported, even if no device has reported at all."),
+    "vectors_are_summed": N_("Version vectors are compared by the sum of their counters, so one of two concurrent writes wrongly "
+                             "appears to be newer."),
+    "silence_is_health": N_("A rollout advances to the next wave as long as no failure has been reported, even when no device has sent "
+                            "a health report yet."),
 }
 
 DROPS = {"oldest": N_("the oldest message"), "newest": N_("the newest message"), "lowest_priority": N_("the oldest non-urgent message"),
-         "qos_0_then_newest": N_("the oldest QoS 0 message, else the newest (Greengrass)")}
+         "qos_0_then_newest": N_("the oldest QoS 0 message, or the newest message if there is none (Greengrass)")}
 
 
 Group = TypeVar("Group", bound=Option)
@@ -41,16 +43,19 @@ class Devices(Option, title=N_("Devices")):
 
     count: int = quantity(12, N_("Devices"), ge=1, le=100_000, advertised=20_000)
     nodes: int = quantity(60, N_("Simulated device nodes"), ge=1, le=200, about=N_(
-        "If there are more devices than nodes, each node represents a batch of devices that share one link, and fail and move together."))
+        "If there are more devices than nodes, each node represents a batch of devices. The devices in a batch share one link, and they "
+        "fail and roam together."))
     join_within_s: float = quantity(0.0, N_("Initial connection window"), "s", ge=0, le=DAY_S,
                                     about=N_("Each device connects at a random time within this window at the start of the run."))
     queue: int = quantity(100, N_("Device queue limit"), ge=0, le=1_000_000, about=N_(
         "When the queue is full, the oldest message is dropped."))
     on_disk: bool = quantity(False, N_("Persist device sessions to disk"))
     move_every_s: float | None = quantity(None, N_("Roaming interval"), "s", ge=0.01, le=90 * DAY_S,
-                                          about=N_("Mean time between a node's moves to another site. Empty: no automatic roaming."))
+                                          about=N_("The mean time a device node stays at one site before it moves to another. Empty: no "
+                                                   "automatic roaming."))
     says_goodbye: bool = quantity(False, N_("Disconnect before roaming"),
-                                  about=N_("When off, the old site presumes the device dead and publishes its will message."))
+                                  about=N_("When off, a device leaves without disconnecting, so its previous site treats it as failed "
+                                           "and publishes its will message."))
 
 
 class Readings(Option, title=N_("Readings")):
@@ -73,22 +78,24 @@ class Mqtt(Option, title=N_("MQTT")):
     session_expiry_s: float = quantity(float(DAY_S), N_("Session expiry interval"), "s", ge=0.001, le=90 * DAY_S,
                                        about=N_("Counted from when the connection closes. In version 3.1.1 sessions never expire."))
     keep_alive_s: float = quantity(60.0, N_("Keep-alive"), "s", ge=0, le=65_535, source="Eclipse Paho, keepalive: 60", about=N_(
-        "A client sends a ping after being idle for this interval; the broker disconnects it after 1.5 times the interval. 0: disabled."))
+        "A client sends a ping after being idle for this interval. The broker disconnects a client that has been silent for 1.5 times "
+        "the interval. 0: disabled."))
     wills: bool = quantity(True, N_("Last Will and Testament (LWT)"),
                            about=N_("Devices publish an online status when they connect; the will message marks them offline."))
     will_delay_s: float = quantity(0.0, N_("Will delay interval"), "s", ge=0, le=DAY_S, source="MQTT 5.0, Will Delay Interval: 0",
                                    about=N_("The will message is not published if the client reconnects within this time. Version 5 only."))
     takeover_cancels_will: bool = quantity(False, N_("Session takeover cancels the will message"), only_set=True, about=N_(
-        "Applies when a client reconnects to a persistent session whose old connection is still open. On: as in Mosquitto. Off: the "
-        "will message is published."))
+        "A session takeover occurs when a client reconnects to a persistent session whose old connection is still open. On: the will "
+        "message is discarded, as in Mosquitto. Off: it is published."))
     resend_s: float | None = quantity(None, N_("Retransmission timeout"), "s", ge=0.001, le=DAY_S, about=N_(
-        "Version 3.1.1 only. Empty: a lost packet breaks the connection and is resent after reconnecting."))
+        "MQTT 3.1.1 only. Empty: a lost packet breaks the connection, and unacknowledged messages are resent after the client reconnects."))
     in_flight: int = quantity(20, N_("Max in-flight messages per session"), ge=1, le=65_535, source=MOSQUITTO + "max_inflight_messages: 20")
     qos_0_skips_window: bool = quantity(False, N_("QoS 0 bypasses the in-flight window"), only_set=True, about=N_(
-        "On: as in Mosquitto. Off: QoS 0 messages wait while the in-flight window is full."))
+        "On: QoS 0 messages are sent even when the in-flight window is full, as in Mosquitto. Off: they wait until the window has room."))
     queue: int | None = quantity(1000, N_("Max queued messages per client"), ge=0, le=10_000_000,
                                  source=MOSQUITTO + "max_queued_messages: 1000", about=N_(
-        "When the broker's queue is full, new messages are dropped. 0: no queueing. Empty: unlimited (0 in Mosquitto)."))
+        "When the broker's queue for a client is full, new messages are dropped. 0: no queueing. Empty: unlimited (Mosquitto uses 0 for "
+        "unlimited)."))
     queue_qos_0: bool = quantity(False, N_("Queue QoS 0 messages while disconnected"), source=MOSQUITTO + "queue_qos0_messages: false")
     persistence: bool = quantity(False, N_("Broker persistence (sessions and retained messages)"),
                                  source=MOSQUITTO + "persistence: false")
@@ -112,7 +119,8 @@ class Reconnect(Option, title=N_("Reconnection")):
         "The first attempt starts at a random time within this window. 0: immediately."))
     give_up_s: float = quantity(10.0, N_("Connect timeout"), "s", ge=0.01, le=DAY_S)
     pause_s: float = quantity(1.0, N_("Initial backoff"), "s", ge=0, le=DAY_S,
-                              about=N_("The backoff doubles after each attempt. The client waits a random fraction of it (full jitter)."))
+                              about=N_("The backoff doubles after each failed attempt. The actual wait is a random time between 0 and "
+                                       "the backoff (full jitter)."))
     longest_pause_s: float = quantity(30.0, N_("Max backoff"), "s", ge=0, le=DAY_S)
 
 
@@ -133,7 +141,8 @@ class Sites(Option, title=N_("Edge sites")):
     count: int = quantity(3, N_("Edge sites"), ge=1, le=50)
     qos: int = quantity(2, N_("Max QoS on the uplink"), ge=0, le=2)
     summary_s: float | None = quantity(None, N_("Aggregation window"), "s", ge=0.001, le=DAY_S, about=N_(
-        "The site sends one average per device instead of the raw readings; alarms are sent immediately. Empty: raw data."))
+        "In each window, the site sends one average per device instead of the raw readings. Alarms are still sent immediately. Empty: "
+        "no aggregation."))
     spool: SpoolOptions = group(SpoolOptions(), N_("Spool"))
 
 
@@ -208,7 +217,8 @@ class Tasks(Option, title=N_("Tasks")):
                                       about=N_("The cloud runs any number of tasks in parallel."))
     give_up_s: float = quantity(10.0, N_("Timeout for offloaded tasks"), "s", ge=0.001, le=DAY_S)
     probe_every: int = quantity(10, N_("Probe interval, in tasks"), ge=2, le=1_000_000,
-                                about=N_("How often another location is probed when placement is based on measured latency."))
+                                about=N_("When tasks are placed by measured latency, a device occasionally sends a task to another "
+                                         "location to measure it. This sets how often."))
 
 
 class Value(Option, title=N_("Shared value")):
@@ -227,11 +237,12 @@ class Updates(Option, title=N_("Updates")):
     first_share: float = quantity(0.05, N_("Fraction of devices in the first wave"), ge=0.0001, le=1)
     growth: float = quantity(4.0, N_("Growth factor per wave"), ge=1.1, le=10_000)
     install_s: float = quantity(20.0, N_("Download and install time"), "s", ge=0, le=DAY_S,
-                                about=N_("The mean; actual times range from 0.5 to 1.5 times this. The device is offline during the "
-                                         "install."))
+                                about=N_("The mean time; actual times range from 0.5 to 1.5 times the mean. The device is offline "
+                                         "during installation."))
     watch_s: float = quantity(60.0, N_("Bake time per wave"), "s", ge=0.01, le=90 * DAY_S)
-    heard_share: float = quantity(0.9, N_("Fraction of a wave that must report"), ge=0, le=1,
-                                  about=N_("The next wave does not start until this fraction has reported."))
+    heard_share: float = quantity(0.9, N_("Fraction of a wave's devices that must report"), ge=0, le=1,
+                                  about=N_("The next wave does not start until this fraction of the current wave's devices has sent a "
+                                           "health report."))
     broken_share: float = quantity(0.1, N_("Max fraction of broken devices"), ge=0, le=1,
                                    about=N_("Above this threshold the rollout is halted and rolled back."))
 
@@ -250,7 +261,8 @@ class Config(ActorConfig, title=N_("Edge and IoT")):
     updates: Updates = group(Updates(), N_("Updates"))
     network: Tiers = group(Tiers(), N_("Network"))
     faulty: Literal["none", "forgets_packet_ids", "forgets_when_sent", "drops_silently", "control_needs_uplink", "vectors_are_summed",
-                    "silence_is_health"] = quantity("none", N_("Planted bug"), about=N_("Removes one rule from the implementation."))
+                    "silence_is_health"] = quantity("none", N_("Planted bug"), about=N_(
+                        "Introduces a bug by removing one rule from the implementation."))
 
     @property
     def batches(self) -> int:

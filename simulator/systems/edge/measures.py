@@ -22,9 +22,9 @@ Row = tuple[str, str, float | None, str]
 
 LOSSES = {
     FULL["device"]: N_("Readings dropped by a full device queue"), FULL["site"]: N_("Readings dropped by a full spool"),
-    FULL["region"]: N_("Readings dropped by the region's full queue"), CRASH: N_("Readings dropped in a crash"),
+    FULL["region"]: N_("Readings dropped by a full regional queue"), CRASH: N_("Readings dropped in a crash"),
     SESSION: N_("Readings dropped when a session ended"), OFFLINE: N_("QoS 0 readings dropped while disconnected"),
-    UNSUBSCRIBED: N_("Readings dropped with no subscriber"), LOST: N_("Readings lost in transit"),
+    UNSUBSCRIBED: N_("Readings dropped for lack of a subscriber"), LOST: N_("Readings lost in transit"),
 }
 """The title of each kind of loss. All but the last add up to the dropped readings."""
 
@@ -111,8 +111,8 @@ def _reading_rows(world: Cluster[Config]) -> list[Row]:
         ("on_link", N_("Readings in flight, not held in any queue"), outcomes.readings(ON_LINK), ""),
         ("delay_ms", N_("Mean device-to-region latency"), delays["mean"], "ms"),
         ("delay_p99_ms", N_("p99 device-to-region latency"), delays["p99"], "ms"),
-        ("deliveries", N_("Deliveries to the site per reading"), _ratio(counts["delivered"], counts["published"]), ""),
-        ("packets", N_("Packets per reading between device and site"), _ratio(observer.packets, counts["published"]), ""),
+        ("deliveries", N_("Times each reading reached the site (mean)"), _ratio(counts["delivered"], counts["published"]), ""),
+        ("packets", N_("Packets between device and site, per reading"), _ratio(observer.packets, counts["published"]), ""),
         ("uplink_b_s", N_("Uplink traffic from readings"), _ratio(counts["uplink_bytes"] * S, now_ns), "B/s"),
         ("spool_most", N_("Peak messages in a spool"), counts["spool_most"], ""),
         ("full_s", N_("Time until a spool filled up"), None if full_ns is None else full_ns / S, "s"),
@@ -126,7 +126,7 @@ def _connection_rows(world: Cluster[Config]) -> list[Row]:
         ("connected", N_("Connected devices"), _connected(world), ""),
         ("connects", N_("Connection attempts"), counts["connects"], ""),
         ("wills", N_("Will messages published"), counts["wills"], ""),
-        ("false_wills", N_("False will messages (device still up)"), counts["false_wills"], ""),
+        ("false_wills", N_("Will messages for devices that were still up"), counts["false_wills"], ""),
     ]
 
 
@@ -145,7 +145,7 @@ def _value_rows(world: Cluster[Config]) -> list[Row]:
     states = [node.versions for node in replicas if node.engine_state != "removed"]
     return [
         ("changes_lost", N_("Lost writes to the shared value"), len(observer_of(world).lost_changes), ""),
-        *([("views", N_("Distinct replica states of the shared value"), len(dict.fromkeys(states)), ""),
+        *([("views", N_("Number of different states among the shared value's replicas"), len(dict.fromkeys(states)), ""),
            ("versions", N_("Max concurrent versions on one node"), max(map(len, states)), "")] if any(states) else ()),
     ]
 

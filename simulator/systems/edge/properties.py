@@ -106,7 +106,7 @@ def a_will_is_published(world: World[Config]) -> bool:
     return node_as(world, Site).wills > 0
 
 
-@sometimes(N_("A will message is published for a live device."), watch=("wills",))
+@sometimes(N_("A will message is published for a device that is still running."), watch=("wills",))
 def a_will_is_false(world: World[Config]) -> bool:
     return observer_of(world).counts["false_wills"] > 0
 

@@ -39,8 +39,8 @@ ACTIONS = (
 
 @actors(
     title=N_("Federated learning"),
-    summary=N_("Clients jointly train a model on handwritten digits without sharing their data. See the cost of non-IID data, "
-               "stragglers, poisoning and privacy."),
+    summary=N_("Clients jointly train a model on handwritten digits without sharing their data. See how non-IID data, stragglers, "
+               "poisoning and privacy protection affect training."),
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
@@ -60,31 +60,34 @@ ACTIONS = (
         "(CC BY 4.0), as scikit-learn ships it",
     ),
     modelled=(
-        N_("Real training: softmax regression with 650 weights on 1,347 handwritten digits, tested on 450 others after every round."),
+        N_("Real training: a softmax regression model with 650 weights is trained on 1,347 handwritten digits and tested on another 450 "
+           "after every round."),
         N_("Data partitioning: IID, label-sorted shards, Dirichlet, or one digit held only by stragglers."),
-        N_("FedSGD, FedAvg, FedProx and SCAFFOLD; the weighted mean, the median, the trimmed mean and Krum."),
+        N_("Algorithms: FedSGD, FedAvg, FedProx and SCAFFOLD. Aggregators: weighted mean, median, trimmed mean and Krum."),
         N_("Stragglers, dropouts and a round deadline. Stale updates from earlier rounds are dropped; a round with too few updates is "
            "repeated."),
         N_("A server that checkpoints the model after every round and repeats a round interrupted by a crash."),
-        N_("Poisoning clients that flip the sign of their update, send noise or train on flipped labels."),
+        N_("Malicious clients that poison the model by flipping the sign of their update, sending noise or training on flipped labels."),
         N_("Secure aggregation with dropouts: key agreement, pairwise masks and self-masks, and Shamir threshold secret sharing."),
         N_("Client-level differential privacy: clipping, Gaussian noise, Rényi accounting, and a privacy budget that stops training."),
-        N_("Traffic for models, keys and shares, and the energy that clients use to train, send and receive."),
+        N_("Network traffic from models, keys and secret shares, and the energy that clients use for training and communication."),
         N_("Bit-identical results on every machine: matrix multiplication uses integers, and sums are computed in a fixed order."),
     ),
     left_out=(
-        N_("Deep networks: this model is linear with a convex loss, so non-IID data hurts it less. Updates are not compressed."),
-        N_("The server evaluates the model on its own test set; in practice it has no data, and evaluation runs on the clients."),
+        N_("Deep neural networks. The model here is linear and has a convex loss, so it suffers less from non-IID data than a deep "
+           "network would. Updates are not compressed."),
+        N_("The server evaluates the model on its own test set. In real deployments the server has no data, and evaluation runs on the "
+           "clients."),
         N_("The server samples from all clients, including those that are down. No client joins later, and rounds do not overlap."),
-        N_("Poisoning clients do not collude or adapt to the aggregator, and they report their example counts and control variates "
-           "truthfully."),
+        N_("Malicious clients do not collude or adapt their attack to the aggregator, and they report their example counts and control "
+           "variates truthfully."),
         N_("Secure aggregation assumes an honest-but-curious server, so there are no signatures. Keys are only 61 bits long."),
-        N_("The server is trusted to add the noise. The epsilon guarantee holds against observers who see the models but do not know "
-           "which clients were sampled."),
-        N_("With client sampling, the accountant uses integer Rényi orders, so a large epsilon is somewhat overestimated. With secure "
-           "aggregation it ignores amplification by sampling."),
-        N_("A node that loses its disk loses its control variate; the server also loses the model and its record of the privacy budget "
-           "spent."),
+        N_("The server is trusted to add the differential privacy noise. The epsilon guarantee holds against observers who see the "
+           "models but do not know which clients were sampled."),
+        N_("When clients are sampled, the privacy accountant uses only integer Rényi orders, so it somewhat overestimates large values "
+           "of epsilon. With secure aggregation, it ignores privacy amplification by sampling."),
+        N_("A node that loses its disk loses its SCAFFOLD control variate. If that node is the server, it also loses the model and the "
+           "record of the privacy budget spent."),
         N_("Device speeds and power draw are assumed, not measured. Keys and shares take no time to compute or send, headers have zero "
            "size, and the server's bandwidth is unlimited."),
     ),

@@ -20,7 +20,8 @@ PLANTED_BUGS = {
     "test_data_in_training": N_("Clients also train on the test set (data leakage)."),
     "answers_outlive_a_crash": N_("When it repeats a round after a crash, the server keeps the updates it already had and also requests "
                                   "new ones from every client."),
-    "budget_is_not_stored": N_("The server tracks the privacy budget spent in memory only, so a crash resets it to 0."),
+    "budget_is_not_stored": N_("The server keeps its record of the privacy budget spent only in memory, so a crash resets the recorded "
+                               "epsilon to 0."),
     "masks_of_dropouts_stay": N_("Secure aggregation does not remove the pairwise masks of a client that dropped out."),
 }
 
@@ -37,8 +38,8 @@ class Data(Option, title=N_("Data")):
     alpha: float = quantity(0.5, N_("Dirichlet concentration (alpha)"), ge=0.01, le=1000, source="Yurochkin et al., ICML 2019",
                             about=N_("Smaller values concentrate each digit on fewer clients."))
     digit: int = quantity(9, N_("Tracked digit"), ge=0, le=9,
-                          about=N_("The results report the accuracy on this digit. It is also the digit that only stragglers hold, if "
-                                   "you choose that partitioning."))
+                          about=N_('The results report the accuracy on this digit. With the partitioning "one digit held only by '
+                                   'stragglers", this is the digit that they hold.'))
 
 
 class Training(Option, title=N_("Local training")):
@@ -58,8 +59,9 @@ class Devices(Option, title=N_("Client devices")):
 
     example_ms: float = quantity(1.5, N_("Training time per example"), "ms", ge=0, le=60_000)
     spread: float = quantity(0.5, N_("Max random slowdown"), ge=0, le=100, about=N_(
-        "Extra time as a fraction of the training time, sampled in every round."))
-    stragglers: int = quantity(0, N_("Stragglers"), ge=0, le=200, about=N_("The highest-numbered clients."))
+        "The maximum extra time, as a fraction of the training time. The actual slowdown is chosen at random in each round."))
+    stragglers: int = quantity(0, N_("Stragglers"), ge=0, le=200, about=N_(
+        "The number of slow clients. The highest-numbered clients are chosen."))
     straggler_factor: float = quantity(10.0, N_("Straggler slowdown factor"), ge=1, le=1000)
     dropout: float = quantity(0.0, N_("Dropout probability per round"), ge=0, le=1,
                               about=N_("A client that drops out neither trains nor responds. It is available again in the next round."))
@@ -72,7 +74,7 @@ class Devices(Option, title=N_("Client devices")):
 class Attack(Option, title=N_("Poisoning attack")):
     __doc__ = N_("Some clients send updates designed to corrupt the model.")
 
-    attackers: int = quantity(0, N_("Poisoning clients"), ge=0, le=200, about=N_("The lowest-numbered nodes."))
+    attackers: int = quantity(0, N_("Poisoning clients"), ge=0, le=200, about=N_("The nodes with the lowest numbers are chosen."))
     how: Literal["reverse", "noise", "labels"] = quantity(
         "reverse", N_("Attack type"),
         labels={"reverse": N_("sign flipping"), "noise": N_("random noise"), "labels": N_("label flipping")},
@@ -87,8 +89,8 @@ class Secure(Option, title=N_("Secure aggregation")):
 
     enabled: bool = quantity(False, N_("Mask updates"))
     threshold: float = quantity(0.67, N_("Survivor threshold"), gt=0.5, le=1,
-                                about=N_("The fraction of a round's clients that must stay until the end. With fewer, the sum cannot be "
-                                         "unmasked and the round is repeated."))
+                                about=N_("The fraction of a round's clients that must stay online until the round ends. If fewer "
+                                         "remain, the sum cannot be unmasked and the round is repeated."))
 
 
 class Privacy(Option, title=N_("Differential privacy")):
@@ -96,9 +98,10 @@ class Privacy(Option, title=N_("Differential privacy")):
 
     protection: Literal["none", "clip", "noise"] = quantity(
         "none", N_("Privacy mechanism"), labels={"none": N_("none"), "clip": N_("clipping"), "noise": N_("clipping and noise")},
-        about=N_("With noise, all clients have equal weight, and each is sampled independently (Poisson sampling) unless updates are "
-                 "masked."))
-    clip: float = quantity(1.0, N_("Clipping norm"), gt=0, le=1000, about=N_("Larger updates are scaled down to this L2 norm."))
+        about=N_("When noise is added, all clients have equal weight. Each client is also sampled independently (Poisson sampling), "
+                 "unless secure aggregation is on."))
+    clip: float = quantity(1.0, N_("Clipping norm"), gt=0, le=1000, about=N_(
+        "An update whose L2 norm exceeds this value is scaled down to it."))
     noise: float = quantity(1.0, N_("Noise multiplier"), ge=0.05, le=1000,
                             about=N_("The standard deviation of the noise added to the sum, divided by the clipping norm."))
     delta: float = quantity(1e-5, N_("Delta"), ge=1e-12, le=0.5, about=N_("The probability that the epsilon bound does not hold."))
@@ -123,11 +126,11 @@ class Config(ActorConfig, title=N_("Federated learning")):
     fraction: float = quantity(1.0, N_("Fraction of clients per round"), ge=0, le=1, source=FLOWER + ", FedAvg: fraction_train")
     minimum: int = quantity(2, N_("Min clients per round"), ge=1, le=200, source=FLOWER + ", FedAvg: min_train_nodes")
     needed: int = quantity(1, N_("Min updates per round"), ge=1, le=200,
-                           about=N_("With fewer updates, the round is repeated. With differential privacy noise and no masking, no "
-                                    "round is repeated."))
+                           about=N_("A round that receives fewer updates than this is repeated. Exception: with differential privacy "
+                                    "noise but no secure aggregation, the round proceeds with any number of updates."))
     deadline_s: float = quantity(3600.0, N_("Round deadline"), "s", ge=0.01, le=86_400, source=FLOWER + ": timeout",
-                                 about=N_("Clients that have not responded by then are excluded. In secure aggregation, the deadline "
-                                          "applies to each step."))
+                                 about=N_("Clients that have not responded by the deadline are left out of the round. With secure "
+                                          "aggregation, the deadline applies separately to each step of the protocol."))
     pause_s: float = quantity(0.2, N_("Time between rounds"), "s", ge=0, le=86_400)
     target: float = quantity(0.9, N_("Target accuracy"), gt=0, le=1, about=N_(
         "The results report how long it took to reach this accuracy."))
@@ -139,7 +142,7 @@ class Config(ActorConfig, title=N_("Federated learning")):
     privacy: Privacy = Field(Privacy(), title=N_("Differential privacy"), description=Privacy.__doc__)
     faulty: Literal["none", "unweighted_mean", "stale_answers_count", "test_data_in_training", "answers_outlive_a_crash",
                     "budget_is_not_stored", "masks_of_dropouts_stay"] = quantity(
-        "none", N_("Planted bug"), about=N_("Removes one rule from the implementation."))
+        "none", N_("Planted bug"), about=N_("Introduces a bug by removing one rule from the implementation."))
 
     @property
     def clients_per_round(self) -> int:
@@ -191,5 +194,6 @@ class Config(ActorConfig, title=N_("Federated learning")):
             raise ValueError(N_("Secure aggregation and differential privacy noise do not protect SCAFFOLD's control variates. Choose "
                                 "another algorithm."))
         if self.algorithm == "fedprox" and self.training.mu * self.training.learning_rate > 2:
-            raise ValueError(N_("The proximal term times the learning rate must be at most 2, or the weights diverge."))
+            raise ValueError(N_("The product of the proximal term (mu) and the learning rate must be at most 2; otherwise the weights "
+                                "diverge."))
         return self

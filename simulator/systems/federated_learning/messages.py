@@ -52,8 +52,8 @@ def _payload(content: Content, length: int, encoded: bytes) -> Payload[Content]:
 
 
 class Train(NamedTuple):
-    """The global weights to train from. With SCAFFOLD, also the server's control variate and the last attempt that included this
-    client's update."""
+    """The global model weights from which the client starts training. With SCAFFOLD, the message also carries the server's control
+    variate and identifies the last round attempt in which this client's update was aggregated."""
 
     round: int
     began_ns: int
@@ -73,7 +73,7 @@ class Update(NamedTuple):
 
 
 class PublicKeys(NamedTuple):
-    """A client's two public keys for this attempt."""
+    """A client's two public keys for secure aggregation in this attempt at the round."""
 
     round: int
     began_ns: int
@@ -121,7 +121,8 @@ class Survivors(NamedTuple):
 
 
 class Reveal(NamedTuple):
-    """One share per client: of its self-mask if it survived, or of its pairwise mask key if it dropped out."""
+    """The secret shares needed for unmasking, one per client: a share of the self-mask if that client is still online, or a share of
+    its pairwise mask key if it dropped out."""
 
     round: int
     began_ns: int

@@ -87,8 +87,8 @@ def held_out_data_is_unseen(world: World[Config]) -> Breach | None:
     return Breach(N_("{client} trains on examples from the test set ({count} in total)."), client=node.id, count=count) if count else None
 
 
-@always(N_("Communication cost: a round without masking sends one model to each selected client and receives one with each update; "
-           "SCAFFOLD doubles this."),
+@always(N_("Communication cost: without secure aggregation, a round transfers one model to each selected client and one model back per "
+           "update. SCAFFOLD transfers twice as much."),
         watch=CLOSING)
 def bytes_add_up(world: World[Config]) -> Breach | None:
     closed, options = _closed(world), world.options

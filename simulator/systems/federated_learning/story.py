@@ -14,7 +14,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "Train": (_DROPS_OUT, ({"doing": "training"}, N_("{node} receives the model and starts training for round {round}.")),
               ({"doing": "keys"}, N_("{node} receives the model and generates keys for round {round}.")),
               N_("{node} receives a training request for round {round}.")),
-    "Update": (_TOO_LATE, ({"curve": ANY}, N_("{node} receives the last update, from {src}, and computes the new model.")),
+    "Update": (_TOO_LATE, ({"curve": ANY}, N_("{node} receives the round's last update from {src} and computes the new model.")),
                N_("{node} receives the update from {src} for round {round} (examples: {examples}).")),
     # Secure aggregation
     "PublicKeys": (N_("{node} receives the public keys of {src}."),),
@@ -24,7 +24,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "MaskedUpdate": (_TOO_LATE, N_("{node} receives the masked update from {src} for round {round}.")),
     "Survivors": (N_("{node} receives the list of surviving clients."),),
     "Reveal": (({"curve": ANY}, N_("With the shares from {src}, {node} unmasks the sum and computes the new model.")),
-               N_("{src} reveals one share for each client.")),
+               N_("{src} reveals one secret share per client so that the sum can be unmasked.")),
     # Timers
     "trained": (({"lied_from": ANY}, N_("{node} finishes training and produces its first poisoned update.")),
                 N_("{node} finishes training.")),

@@ -75,13 +75,14 @@ def settles(config: Config) -> bool:
         N_("Network delay on each of a request's four hops, sampled per message."),
         N_("Servers with concurrency slots, queue limits and individual speeds; FIFO, priority or processor-sharing scheduling."),
         N_("Garbage collection pauses, correlated slowdowns and warm-up after a cold start."),
-        N_("Time-varying arrival rates (exact, by inverting the cumulative rate); closed-loop clients with think times; attack traffic."),
+        N_("Time-varying arrival rates (sampled exactly, by inverting the cumulative rate function); closed-loop clients with think "
+           "times; attack traffic."),
         N_("Request classes with their own service time, priority and server group (path and host routing); fan-out requests that "
            "complete when all sub-requests have returned."),
-        N_("Client timeouts; the server still completes the request."),
+        N_("Client timeouts: the server keeps processing a request after its client has timed out."),
         N_("Crashes, restarts, slowdowns, pauses and draining; adding and removing servers; load changes."),
-        N_("Failure detection: the balancer sees a crash or restart only after the detection time, or through health checks that cross "
-           "the network and can fail."),
+        N_("Failure detection: the balancer learns of a server's crash or restart either after a fixed detection time or through health "
+           "checks, which are sent over the network and can fail."),
         N_("Retries with backoff and retry budgets, hedged and tied requests, per-attempt timeouts."),
         N_("Outlier ejection by consecutive errors and by success rate, panic mode, slow start, circuit breakers, rate limits, load "
            "shedding."),
@@ -89,12 +90,14 @@ def settles(config: Config) -> bool:
         N_("Layer 7 balancers (CPU queueing, TLS handshakes, keep-alive, compression), layer 4 balancers (pinned connections) and "
            "hardware appliances (throughput limits, a connection table, a standby); a response cache."),
         N_("Upstream connection pools and requests queued for a connection; balancer discovery by DNS or anycast."),
-        N_("A crashed balancer loses its state; its in-flight requests are lost when their next message reaches it."),
+        N_("A crashed balancer loses its state. Each request in flight through that balancer is lost as soon as its next message "
+           "arrives there."),
     ),
     left_out=(
-        N_("Packets: a request is one message each way, and a connection carries any number of concurrent requests."),
-        N_("Bandwidth and message loss: a message always arrives, after its delay."),
-        N_("Setup time of upstream connections; loss of a balancer's view of server health when it crashes."),
+        N_("Individual packets: a request and its response are one message each, and a connection carries any number of concurrent "
+           "requests."),
+        N_("Bandwidth limits and message loss: every message arrives after its network delay."),
+        N_("The time needed to open upstream connections; a balancer forgetting which servers are healthy when it crashes."),
         N_("Context-switching overhead under processor sharing."),
     ),
 )

@@ -14,7 +14,7 @@ CAPACITY_MARGIN = 1.5
 """A margin for the variance of service times."""
 
 FEWER_BALANCERS = N_("lower {field} or config.balancers.count")
-SHORTER_QUEUES = N_("the queues grow without bound, so lower the rate of {field} or duration_s, add servers, or set queue_limit")
+SHORTER_QUEUES = N_("the queues grow without bound, so lower the rate of {field}, shorten duration_s, add servers, or set queue_limit")
 SMALLER_FAN_OUT = N_("lower {field} or config.fan_out")
 
 

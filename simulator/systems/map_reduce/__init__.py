@@ -70,7 +70,8 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
         N_("Data locality: splits are placed on workers like HDFS blocks. A map task is scheduled node-local if possible, then "
            "rack-local, then anywhere."),
         N_("Sort buffer spills, and reducers that fetch from several workers in parallel while map tasks are still running."),
-        N_("Output commit: each attempt writes a temporary file, and the first attempt to finish renames it."),
+        N_("Output commit: each reduce attempt writes a temporary file, and the first attempt to finish renames its file to the final "
+           "output file."),
         N_("Lost workers, whose completed map tasks are re-executed; fetch failures; tasks that fail, hang or crash on a bad record; "
            "worker blacklisting."),
         N_("Speculative execution of stragglers, as in Hadoop's speculator."),
@@ -78,16 +79,16 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
         N_("A slow disk delays every task that reads from it: local map tasks, remote map tasks and reducers."),
     ),
     left_out=(
-        N_("Transfers do not contend for network or disk bandwidth, and each task has a dedicated share of its worker."),
+        N_("Transfers do not contend for network or disk bandwidth, and each task has a dedicated share of its worker's resources."),
         N_("The shared file system is a single node that represents a whole cluster. Input stored on a crashed worker is read from "
            "another replica and is never lost."),
-        N_("Hadoop's ResourceManager: here the masters monitor each other and know all workers."),
+        N_("Hadoop's ResourceManager is not modelled: the masters monitor each other instead, and each has a list of all workers."),
         N_("Map and reduce tasks have separate slots, as in Hadoop 1. Containers and multi-job queues are not modelled."),
-        N_("Heartbeats with no new information are computed instead of sent, as are shuffle fetches in jobs with more than 20,000 map "
-           "output partitions."),
+        N_("Heartbeats that carry no new information are not simulated as messages; only their timing is calculated. The same applies "
+           "to shuffle fetches in jobs with more than 20,000 map output partitions."),
         N_("Heartbeats on a healthy link have no jitter: their delay is sampled once per link."),
-        N_("Clock skew and drift affect a node's timers but not its timestamps: progress reports and inactivity are measured in true "
-           "time."),
+        N_("Clock skew and drift affect a node's timers but not its timestamps: progress reports and inactivity are measured on the "
+           "simulator's global clock."),
         N_("Delay scheduling, compression, and records that span a split boundary."),
     ),
     messages=MESSAGES,

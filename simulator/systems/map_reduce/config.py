@@ -20,7 +20,8 @@ PLANTED_BUGS = {
     "output_is_not_renamed": N_("A reducer writes directly to the final output file instead of a temporary file that is renamed on "
                                 "commit."),
     "takes_both_attempts": N_("A reducer does not deduplicate its input by map task: if a map task ran twice, it merges both outputs."),
-    "averages_averages": N_("The combiner of the Mean job emits a mean without the number of values it covers."),
+    "averages_averages": N_("In the job that computes a mean, the combiner emits a partial mean without the count of values, so the "
+                            "reducer cannot weight it correctly."),
     "hash_differs_by_worker": N_("Each worker hashes keys differently, as happens in languages with randomised hash seeds."),
 }
 
@@ -39,7 +40,8 @@ class UniformWork(UniformDelay, title=N_("Uniform")):
 
 
 class ExponentialWork(ExponentialDelay, title=N_("Exponential")):
-    __doc__ = N_("A fixed minimum plus an exponentially distributed time, with the given overall mean. Occasionally a task is slow.")
+    __doc__ = N_("Each task takes a fixed minimum time plus an exponentially distributed extra time, so a few tasks are slow. The mean "
+                 "you set includes both parts.")
 
     minimum_ms: float = quantity(2000.0, N_("Minimum"), "ms", ge=0, le=DAY_MS)
     mean_ms: float = quantity(4000.0, N_("Mean"), "ms", ge=0, le=DAY_MS)
@@ -76,7 +78,7 @@ class DrawnKeys(Option, title=N_("Random numbers")):
     name: Literal["drawn"] = "drawn"
     keys: int = quantity(1000, N_("Largest number"), ge=1, le=100_000)
     exponent: float = quantity(1.0, N_("Exponent"), ge=0, le=5, about=N_(
-        "The probability of number i is proportional to 1 / i raised to this power. 0: uniform."))
+        "The probability of the number i is proportional to 1 / i^s, where s is this exponent. 0: uniform distribution."))
     records: int = quantity(1000, N_("Records per split"), ge=1, le=100_000)
 
 
@@ -95,14 +97,14 @@ class Backups(Option, title=N_("Speculative attempts")):
     on: bool = quantity(True, N_("Enable speculative execution"), source=XML + "mapreduce.map.speculative: true")
     report_s: float | None = quantity(
         3.0, N_("Progress report interval"), "s", ge=0, le=3600, source=N_("Older versions of Hadoop, Task: every 3 s"),
-        about=N_("A task's duration cannot be estimated before its first report. Empty: 1 % of the task timeout, as in current Hadoop "
-                 "(6 s by default)."))
+        about=N_("A task's duration cannot be estimated until its first progress report. Empty: the interval is 1 % of the task timeout "
+                 "(6 s with the default timeout), as in current Hadoop."))
     every_s: float = quantity(1.0, N_("Straggler check interval"), "s", ge=0, le=3600, source=SPECULATOR + ": 1 s",
-                              about=N_("0: check on every change."))
+                              about=N_("0: check whenever the job's state changes."))
     pause_s: float = quantity(15.0, N_("Cooldown after speculating"), "s", ge=0, le=3600, source=SPECULATOR + ": 15 s")
-    at_least: int = quantity(10, N_("Speculative attempts always allowed"), ge=0, le=100_000, source=SPECULATOR + ": 10")
-    share_of_all: float = quantity(0.01, N_("Or up to this fraction of all tasks"), ge=0, le=1, source=SPECULATOR + ": 0.01")
-    share_of_running: float = quantity(0.1, N_("Or up to this fraction of running tasks"), ge=0, le=1, source=SPECULATOR + ": 0.1")
+    at_least: int = quantity(10, N_("Limit on speculative attempts"), ge=0, le=100_000, source=SPECULATOR + ": 10")
+    share_of_all: float = quantity(0.01, N_("Or, if higher, this fraction of all tasks"), ge=0, le=1, source=SPECULATOR + ": 0.01")
+    share_of_running: float = quantity(0.1, N_("Or, if higher, this fraction of running tasks"), ge=0, le=1, source=SPECULATOR + ": 0.1")
 
 
 class Shuffle(Option, title=N_("Shuffle")):
@@ -139,15 +141,17 @@ class Failures(Option, title=N_("Failure handling")):
     heartbeats: Literal["single", "aggregated"] = quantity(
         "aggregated", N_("Heartbeat simulation"),
         labels={"single": N_("Individual messages"), "aggregated": N_("Computed when nothing has changed")},
-        about=N_("Computed: a worker with nothing to report sends no message, and the master calculates when each heartbeat would have "
-                 "arrived. The result is the same, with fewer messages."))
+        about=N_("With computed heartbeats, a worker that has nothing to report sends no message, and the master calculates when each "
+                 "heartbeat would have arrived. This gives the same result with fewer simulated messages."))
     answer_s: float = quantity(180.0, N_("Read timeout"), "s", ge=0.001, le=DAY_MS,
                                source=XML + "mapreduce.reduce.shuffle.read.timeout: 180 s")
-    fetches: int = quantity(3, N_("Fetch failures before a map task is re-executed"), ge=1, le=1000, source=N_("Hadoop, JobImpl: 3"),
-                            about=N_("The number of reports from reducers that cannot fetch the task's output."))
-    fetching_share: float = quantity(0.5, N_("Min fraction of reducers reporting"), ge=0, le=1, source=N_("Hadoop, JobImpl: 0.5"))
+    fetches: int = quantity(3, N_("Fetch failures needed to re-execute a map task"), ge=1, le=1000, source=N_("Hadoop, JobImpl: 3"),
+                            about=N_("How many times reducers must report that they cannot fetch a map task's output before the task is "
+                                     "re-executed."))
+    fetching_share: float = quantity(0.5, N_("Min fraction of reducers reporting a fetch failure"), ge=0, le=1,
+                                     source=N_("Hadoop, JobImpl: 0.5"))
     fetching_counts: Literal["reducers", "reports"] = quantity(
-        "reducers", N_("Compute that fraction from"), labels={"reducers": N_("Distinct reducers"), "reports": N_("Reports, as in Hadoop")},
+        "reducers", N_("Count fetch failures by"), labels={"reducers": N_("Distinct reducers"), "reports": N_("Reports, as in Hadoop")},
         about=N_("Hadoop's JobImpl divides the number of fetch failure reports by the number of reducers that are shuffling, so "
                  "repeated reports from one reducer can be enough. Counting distinct reducers delays the re-execution."))
     masters: int = quantity(2, N_("Max master attempts"), ge=1, le=5, source=XML + "mapreduce.am.max-attempts: 2",
@@ -178,17 +182,17 @@ class Config(ActorConfig, title=N_("MapReduce")):
     racks: int = quantity(2, N_("Racks"), ge=1, le=1000)
     map_slots: int = quantity(1, N_("Map slots per worker"), ge=1, le=100)
     reduce_slots: int = quantity(1, N_("Reduce slots per worker"), ge=1, le=100)
-    slow_workers: int = quantity(0, N_("Slow workers"), ge=0, le=10_000, about=N_("The lowest-numbered nodes."))
+    slow_workers: int = quantity(0, N_("Slow workers"), ge=0, le=10_000, about=N_("The nodes with the lowest numbers are chosen."))
     slowness: float = quantity(5.0, N_("Straggler slowdown factor"), ge=1, le=1000)
     map_work: Work = Field(ConstantWork(), title=N_("Map compute time"), json_schema_extra={"unit": "", "source": CHOSEN},
                            description=N_("Excludes reading the split and writing the output."))
     reduce_work: Work = Field(ConstantWork(delay_ms=1500.0), title=N_("Reduce compute time"),
                               json_schema_extra={"unit": "", "source": CHOSEN},
-                              description=N_("The time a reducer needs for the output of one average map task. Twice as many records "
-                                             "take twice as long."))
+                              description=N_("The time a reducer takes to process as many records as an average map task outputs. The "
+                                             "time grows in proportion to the number of records."))
     split_mb: float = quantity(64.0, N_("Split size"), "MB", ge=0, le=100_000, source=PAPER + ", 3.1: 16 to 64 MB")
     output_share: float = quantity(0.5, N_("Map output ratio"), ge=0, le=100, about=N_(
-        "Output size relative to input size, before the combiner."))
+        "A map task's output size divided by its input size, before the combiner runs."))
     replication: int = quantity(3, N_("Replicas per split"), ge=1, le=10, source="hdfs-default.xml, dfs.replication: 3")
     disk_mb_s: float = quantity(30.0, N_("Worker disk bandwidth"), "MB/s", ge=0.001, le=1_000_000, source=PAPER + ", 3.6: 30 MB/s")
     network_mb_s: float = quantity(125.0, N_("Worker network bandwidth"), "MB/s", ge=0.001, le=1_000_000,
@@ -203,7 +207,8 @@ class Config(ActorConfig, title=N_("MapReduce")):
     pause: Work = Field(ExponentialWork(), title=N_("Time between jobs"), json_schema_extra={"unit": "", "source": CHOSEN},
                         description=N_("How long the client waits after a job before it submits the next one."))
     faulty: Literal["none", "map_output_survives", "output_is_not_renamed", "takes_both_attempts", "averages_averages",
-                    "hash_differs_by_worker"] = quantity("none", N_("Planted bug"), about=N_("Removes one rule from the implementation."))
+                    "hash_differs_by_worker"] = quantity("none", N_("Planted bug"), about=N_(
+                        "Introduces a bug by removing one rule from the implementation."))
 
     @property
     def report_ns(self) -> int:

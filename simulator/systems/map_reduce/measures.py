@@ -126,7 +126,7 @@ def tracked_key_rows(world: World[Config]) -> list[Row]:
     value = next((value for other, value in world.of(FileSystem)[0].store.output.get(part, ()) if other == key), None)
     return [
         ("hash", N_("Hash of the tracked key"), hadoop_hash(key.encode()), ""),
-        ("reducer", N_("Reducer of the tracked key"), part, ""),
+        ("reducer", N_("Reducer assigned to the tracked key"), part, ""),
         ("value", N_("Output value of the tracked key"), " ".join(map(str, value)) if isinstance(value, tuple) else value, ""),
     ]
 
@@ -161,9 +161,9 @@ def metrics(world: World[Config]) -> list[Row]:
         ("pairs", N_("Map output records"), sum(output.pairs for output in outputs), ""),
         ("records", N_("Records after the combiner"), sum(output.records for output in outputs), ""),
         ("copied_mb", N_("Data shuffled"), round(copied_mb(world), 3), "MB"),
-        ("largest", N_("Largest reducer's share of records"), max(records) / sum(records) if any(records) else None, ""),
-        ("expected", N_("Largest reducer's expected share without a combiner"), max(job_plan.shares), ""),
-        ("top_key", N_("Expected share of the most frequent key"), max(weights) / sum(weights) if weights else None, ""),
+        ("largest", N_("Share of records sent to the busiest reducer"), max(records) / sum(records) if any(records) else None, ""),
+        ("expected", N_("Expected share of records at the busiest reducer, without a combiner"), max(job_plan.shares), ""),
+        ("top_key", N_("Expected share of records with the most frequent key"), max(weights) / sum(weights) if weights else None, ""),
         *(tracked_key_rows(world) if job_plan.has_records else ()),
     ]
 

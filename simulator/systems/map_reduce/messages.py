@@ -50,8 +50,8 @@ class TakeCharge(NamedTuple):
 
 
 class InCharge(NamedTuple):
-    """The response to a takeover request. If ok, the master becomes active and inherits the completed work; otherwise another master is
-    active or the job has ended."""
+    """The response to a takeover request. If it is granted, the requesting master becomes active and inherits the completed work. If
+    not, another master is active or the job has ended."""
 
     epoch: int
     job: int
@@ -69,7 +69,7 @@ class NoteMap(NamedTuple):
 
 
 class Hello(NamedTuple):
-    """Announces the active master. Attempts started by another master are stopped."""
+    """Announces the active master. Workers stop any task attempts that another master started."""
 
     epoch: int
     job: int
@@ -114,7 +114,7 @@ class MapDone(NamedTuple):
 
 
 class TaskFailed(NamedTuple):
-    """An attempt has crashed. Includes the offending record if known, otherwise 0."""
+    """A task attempt has crashed. The message includes the number of the record that caused the crash, or 0 if it is unknown."""
 
     attempt: str
     record: int
@@ -144,7 +144,7 @@ class ReadSplit(NamedTuple):
 
 
 class SplitComes(NamedTuple):
-    """The data is in transit and will have arrived by this time."""
+    """The data is in transit; the message states when the transfer will finish."""
 
     attempt: str
     until_ns: int
@@ -165,7 +165,8 @@ class Fetch(NamedTuple):
 
 
 class Pieces(NamedTuple):
-    """The partitions, as (map, attempt, pairs), and their size. missing: map tasks whose output was not found."""
+    """The requested partitions, each as (map, attempt, pairs), and their size. `missing` lists the map tasks whose output was not
+    found."""
 
     attempt: str
     pieces: tuple[tuple[int, str, tuple[Pair, ...]], ...]
@@ -174,7 +175,8 @@ class Pieces(NamedTuple):
 
 
 class PiecesComing(NamedTuple):
-    """The partitions are in transit until this time. The reducer's read timeout does not run while data is flowing."""
+    """The partitions are in transit; the message states when the transfer will finish. The reducer's read timeout is suspended while
+    data is flowing."""
 
     attempt: str
     until_ns: int
@@ -227,7 +229,7 @@ class Rename(NamedTuple):
 
 
 class Renamed(NamedTuple):
-    """The output file is in place. If not ok, the file to rename does not exist."""
+    """The result of the rename: either the output file is in place, or the temporary file does not exist."""
 
     attempt: str
     ok: bool

@@ -46,7 +46,8 @@ def each_part_once(world: World[Config]) -> Breach | None:
     return Breach(N_("{second} writes output file {part}, which {first} has already written."), first=first, second=attempt, part=part)
 
 
-@always(N_("Re-execution: a map task whose output is on a lost worker does not count as complete while a reducer still needs it."),
+@always(N_("Re-execution: if a map task's output is on a lost worker and a reducer still needs that output, the task no longer counts "
+           "as complete."),
         watch=("lost", "maps_done"))
 def lost_output_is_made_again(world: World[Config]) -> Breach | None:
     master = node_as(world, Master)

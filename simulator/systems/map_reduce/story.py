@@ -10,7 +10,8 @@ STORY: dict[str, tuple[Line, ...]] = {
               ({"outcome": "failed"}, N_("{src} notifies {node} that the job has failed.")),
               N_("{node} learns that {src} is the active master.")),
     "TakeCharge": (N_("{src} requests to become the master for job {job}."),),
-    "InCharge": (({"ok": True}, N_("{node} becomes the master for job {job}.")), N_("{node} is rejected as the master for job {job}.")),
+    "InCharge": (({"ok": True}, N_("{node} becomes the master for job {job}.")), N_(
+        "The request from {node} to become the master for job {job} is rejected.")),
     "NoteMap": (N_("{node} records that map task {map} has completed."),),
     "Hello": (N_("{node} learns that {src} is the active master."),),
     "Heartbeat": (N_("{src} reports its running and completed attempts."),),
@@ -32,7 +33,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "FetchFailed": (N_("{attempt} cannot fetch the output of {outputs}."),),
     "Copied": (N_("{attempt} has fetched its partition from every map task."),),
     # Output
-    "WriteOutput": (N_("{attempt} writes its result for output file {part}."),),
+    "WriteOutput": (N_("{attempt} writes the data for output file {part}."),),
     "Written": (N_("{attempt} has finished writing its file."),),
     "MayICommit": (N_("{attempt} has finished and requests permission to commit."),),
     "Commit": (N_("{attempt} is allowed to commit by renaming its file."),),
@@ -41,7 +42,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "Renamed": (N_("{node} receives confirmation that its output file is in place."),),
     "ReduceDone": (N_("{attempt} has completed."),),
     # Timers
-    "again": (N_("{node} has had no response from a master and resubmits its job."),),
+    "again": (N_("{node} gets no response from a master and resubmits its job."),),
     "patience": (N_("{node} abandons its job because no master is left."),),
     "next": (N_("{node} submits its next job."),),
     "charge": (N_("{node} retries its request to become the active master."),),

@@ -71,7 +71,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     ),
     modelled=(
         N_("Phase 1 runs once for all slots, phase 2 once per slot; promises and votes are persisted before they are sent."),
-        N_("Timeout-based elections, competing candidates and partitioned leaders."),
+        N_("Timeout-based elections, competing candidates, and leaders isolated by a network partition."),
         N_("Gaps in the log, which a new leader fills with no-ops."),
         N_("Client retries, and deduplication so that replicas execute each command once."),
         N_("Lagging replicas, which catch up by fetching slots or installing a snapshot."),

@@ -28,21 +28,22 @@ class Config(ActorConfig, title=N_("Multi-Paxos")):
     clients: int = quantity(2, N_("Clients"), ge=0, le=20, about=N_("Each client has one request in flight at a time."))
     think_ms: float = quantity(100.0, N_("Mean think time"), "ms", ge=0.1, le=3_600_000,
                                about=N_("Time from a response to the next request, exponentially distributed."))
-    write_share: float = quantity(0.5, N_("Write ratio"), ge=0, le=1, about=N_("The other requests are reads."),
+    write_share: float = quantity(0.5, N_("Write ratio"), ge=0, le=1, about=N_(
+        "The fraction of requests that are writes; the rest are reads."),
                                   source="B. Cooper et al., Benchmarking cloud serving systems with YCSB, SoCC 2010, workload A")
-    keys: int = quantity(3, N_("Keys"), ge=1, le=26, about=N_("Number of registers (a, b and so on) that clients read and write, chosen "
-                                                              "uniformly."))
+    keys: int = quantity(3, N_("Keys"), ge=1, le=26, about=N_("The number of registers (a, b and so on) that clients read and write. "
+                                                              "Each request picks one uniformly at random."))
     client_timeout_ms: float = quantity(500.0, N_("Client timeout"), "ms", ge=1, le=3_600_000,
                                         about=N_("A client that gets no response within this time retries on the next server."))
     election_minimum_ms: float = quantity(150.0, N_("Minimum election timeout"), "ms", ge=1, le=60_000, source=RAFT,
-                                          about=N_("A server that hears from no leader for this long starts an election."))
+                                          about=N_("A server that does not hear from a leader for this long starts an election."))
     election_maximum_ms: float = quantity(300.0, N_("Maximum election timeout"), "ms", ge=1, le=60_000, source=RAFT,
                                           about=N_("Each timeout is sampled uniformly between the minimum and the maximum."))
     heartbeat_ms: float = quantity(50.0, N_("Heartbeat interval"), "ms", ge=0.5, le=60_000,
                                    about=N_("How often the leader sends heartbeats and resends unacknowledged messages."))
     log_kept: int = quantity(10, N_("Slots retained"), ge=1, le=1000,
-                             about=N_("A replica discards slots this far behind its latest one; a server that still needs them gets a "
-                                      "snapshot."))
+                             about=N_("How many recent slots a replica keeps. A server that needs older slots receives a snapshot "
+                                      "instead."))
     faulty: Literal["none", "promise_is_not_persisted", "ignores_accepted", "quorum_is_not_a_majority", "skips_gaps",
                     "duplicates_are_executed", "reads_without_asking"] = quantity("none", N_("Planted bug"), about=N_("Disables one rule of the protocol."))
 

@@ -60,7 +60,8 @@ class Prepare(NamedTuple):
 
 
 class Promise(NamedTuple):
-    """Phase 1b: the accepted proposals, as (slot, vote). Slots up to `applied` are decided and need no votes."""
+    """Phase 1b: the proposals that this acceptor has accepted, as (slot, vote). Slots up to `applied` are already decided, so their
+    votes are omitted."""
 
     ballot: Ballot
     applied: int
@@ -83,7 +84,7 @@ class Accepted(NamedTuple):
 
 
 class Preempted(NamedTuple):
-    """Rejects `ballot`: a higher ballot has been promised."""
+    """Rejects `ballot` because the acceptor has already promised a higher ballot."""
 
     ballot: Ballot
     promised: Ballot
@@ -110,7 +111,7 @@ class Ask(NamedTuple):
 
 
 class State(NamedTuple):
-    """A snapshot of a replica's state after slot `applied`."""
+    """A snapshot of a replica's state after executing slot `applied`."""
 
     applied: int
     store: dict[str, str]

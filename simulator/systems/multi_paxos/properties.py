@@ -135,7 +135,7 @@ def once_only(world):
     node = world.node
     after = history(world).state(node.applied) if isinstance(node, Server) else None
     if after is not None and node.executed != after.executed:
-        return Breach(N_("Commands executed by {node} up to slot {slot}: {count}, expected {right}."),
+        return Breach(N_("{node} executed the wrong number of commands up to slot {slot}: {count} instead of {right}."),
                       node=node.id, count=node.executed, slot=node.applied, right=after.executed)
     return None
 
@@ -164,8 +164,8 @@ def fresh_answers(world):
     slot = found.slots.get((operation.client, operation.id))
     world.ghost["answered"] = max(world.ghost.get("answered", 0), slot or 0)
     if slot is not None and slot <= floor:
-        return Breach(N_("{client}'s command took effect in slot {slot}, but slot {floor} had been acknowledged before the command was "
-                         "sent."),
+        return Breach(N_("{client}'s command took effect in slot {slot}, although the command in slot {floor} had already been "
+                         "acknowledged before it was sent."),
                       client=operation.client, slot=slot, floor=floor)
     since = max(floor, 0 if slot is None else slot)
     values = [found.after[at].store.get(operation.key) for at in range(since, (top if slot is None else slot) + 1)]
@@ -197,7 +197,7 @@ def the_leader_changes(world):
     return len(leaders) > 1
 
 
-@sometimes(N_("A new leader re-proposes a command from an earlier leader."), watch=("proposals",))
+@sometimes(N_("A new leader re-proposes a command that an earlier leader had proposed."), watch=("proposals",))
 def a_proposal_is_adopted(world):
     """P2c."""
     node = world.node
@@ -210,7 +210,7 @@ def a_gap_is_filled(world):
     return isinstance(world.node, Server) and NOOP in world.node.log.values()
 
 
-@sometimes(N_("A retried command occupies two slots and is executed once."), watch=("applied",))
+@sometimes(N_("A retried command occupies two slots but is executed only once."), watch=("applied",))
 def a_repetition_is_recognised(world):
     """At most once."""
     node = world.node

@@ -14,7 +14,7 @@ SIMPLE = "L. Lamport, Paxos made simple, 2001"
 TWINS = {
     "promise_is_not_persisted": N_("An acceptor sends its promise without persisting it first."),
     "accepts_below_promise": N_("An acceptor accepts a proposal that it promised to reject."),
-    "ignores_accepted": N_("A proposer keeps its own value even though the promises report an accepted value."),
+    "ignores_accepted": N_("A proposer proposes its own value even though an acceptor's promise reports an already accepted value."),
     "adopts_any_value": N_("A proposer adopts the first value reported in the promises instead of the one with the highest ballot."),
     "quorum_is_not_a_majority": N_("Quorums of acceptors are not required to intersect."),
     "counts_across_ballots": N_("A learner counts votes from different ballots towards the same quorum."),
@@ -34,15 +34,15 @@ class Config(ActorConfig, title=N_("Paxos")):
                                           about=N_("How many promises a proposer needs. Empty: a majority."))
     accept_quorum: int | None = quantity(None, N_("Phase 2 quorum"), ge=1, le=15, source=FLEXIBLE,
                                          about=N_("How many acceptors must accept a proposal. Empty: a majority."))
-    clients: int = quantity(2, N_("Clients"), ge=0, le=5, about=N_("Number of proposers that receive a value (A, B and so on) at the "
-                                                                   "start."))
+    clients: int = quantity(2, N_("Clients"), ge=0, le=5, about=N_("The number of proposers that are given a value to propose (A, B and "
+                                                                   "so on) at the start of the run."))
     client_gap_ms: float = quantity(0.0, N_("Time between initial proposals"), "ms", ge=0, le=60_000,
-                                    about=N_("Delay between one proposer receiving its value and the next."))
+                                    about=N_("The delay between giving one proposer its value and giving the next proposer its value."))
     retry_ms: float = quantity(100.0, N_("Retry after"), "ms", ge=1, le=60_000,
                                about=N_("A proposer that has not learned a chosen value within this time retries with a higher ballot."))
     backoff_ms: float = quantity(100.0, N_("Backoff"), "ms", ge=0, le=60_000,
-                                 about=N_("Adds a random delay up to this limit. The limit doubles with each retry, at most six times. "
-                                          "0: a fixed retry interval."))
+                                 about=N_("Adds a random delay of up to this limit before each retry. The limit doubles with each "
+                                          "retry, at most six times. 0: a fixed retry interval."))
     ask_ms: float = quantity(500.0, N_("Learner poll interval"), "ms", ge=1, le=60_000,
                              about=N_("How often a learner polls the acceptors until it learns the value."))
     faulty: Literal["none", "promise_is_not_persisted", "accepts_below_promise", "ignores_accepted", "adopts_any_value",
@@ -55,7 +55,8 @@ class Config(ActorConfig, title=N_("Paxos")):
         if max(promise_quorum(self), accept_quorum(self)) > self.acceptors:
             raise ValueError(N_("A quorum cannot be larger than the number of acceptors."))
         if self.faulty != "quorum_is_not_a_majority" and not always_meet(promise_quorum(self), accept_quorum(self), self.acceptors):
-            raise ValueError(N_("The phase 1 and phase 2 quorums must intersect. Make their sum greater than the number of acceptors."))
+            raise ValueError(N_("The phase 1 and phase 2 quorums must intersect. Make the sum of their sizes greater than the number of "
+                                "acceptors."))
         return self
 
 

@@ -54,18 +54,19 @@ class Accepted(NamedTuple):
 
 
 class Preempted(NamedTuple):
-    """Rejects `ballot` because a higher ballot has been promised. This is only an optimisation (section 2.5)."""
+    """Rejects `ballot` because a higher ballot has been promised. This message is only an optimisation (Paxos Made Simple, section
+    2.2)."""
 
     ballot: Ballot
     promised: Ballot
 
 
 class Ask(NamedTuple):
-    """A learner queries an acceptor for its accepted proposal (section 2.3)."""
+    """A learner queries an acceptor for its accepted proposal (Paxos Made Simple, section 2.3)."""
 
 
 class Urge(NamedTuple):
-    """A learner requests a new proposal from a proposer, to find out which value was chosen (section 2.3)."""
+    """A learner requests a new proposal from a proposer, to find out which value was chosen (Paxos Made Simple, section 2.3)."""
 
 
 class Chosen(NamedTuple):

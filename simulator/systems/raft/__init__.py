@@ -101,7 +101,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     ),
     modelled=(
         N_("Elections with randomised timeouts; votes and terms are persisted before replying; pre-vote."),
-        N_("AppendEntries with the consistency check and conflict hints; the commit rule illustrated by figure 8 of the paper."),
+        N_("AppendEntries with the consistency check and conflict hints; the commit rule illustrated by figure 8 of the Raft paper."),
         N_("Snapshots and InstallSnapshot; a server cannot send entries that it has compacted."),
         N_("Single-server membership changes, with catch-up rounds for a new server; servers ignore candidates while they are in "
            "contact with a leader."),
@@ -110,8 +110,8 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     ),
     left_out=(
         N_("Joint consensus: here the configuration changes one server at a time."),
-        N_("Chunked snapshots: here one message carries the whole snapshot and takes no longer than any other."),
-        N_("Leadership transfer, except for its final step: the action that makes a server start an election immediately."),
+        N_("Chunked snapshots: here the whole snapshot is sent in one message, with the same network delay as any other message."),
+        N_("Leadership transfer: only its final step is modelled, as an action that makes a server start an election immediately."),
         N_("Session expiry and client registration: here a client's name identifies its session."),
         N_("Batching and pipelining: here a follower gets the next entries after acknowledging the previous ones, or with a heartbeat."),
     ),

@@ -14,7 +14,8 @@ TWINS = {
     "vote_is_not_persisted": N_("Votes are not persisted: after a restart, a server may vote again in the same term."),
     "votes_for_shorter_logs": N_("A server votes for any candidate, even one whose log lacks committed entries."),
     "counts_itself_twice": N_("A candidate counts its own vote twice."),
-    "commits_entries_of_old_terms": N_("A leader commits entries from earlier terms as soon as a majority has them (figure 8)."),
+    "commits_entries_of_old_terms": N_("A leader commits entries from earlier terms as soon as a majority has them (figure 8 of the "
+                                       "Raft paper)."),
     "takes_entries_without_checking": N_("A follower appends entries without checking that the preceding entry matches the leader's."),
     "reads_without_asking": N_("A leader serves reads without confirming that it is still the leader."),
     "lease_is_too_long": N_("Lease reads use the maximum election timeout as the lease duration instead of the minimum."),
@@ -56,12 +57,13 @@ class Config(ActorConfig, title=N_("Raft")):
     clients: int = quantity(2, N_("Clients"), ge=0, le=50)
     election_timeout_min_ms: float = quantity(
         150.0, N_("Minimum election timeout"), "ms", ge=1, le=3_600_000, source=PAPER + ", 5.2 and 9.3",
-        about=N_("A follower that hears from no leader within its timeout starts an election. Each timeout is chosen at random between "
-                 "the minimum and the maximum."))
+        about=N_("A follower starts an election if it does not hear from a leader within the election timeout. Each timeout is chosen "
+                 "at random between the minimum and the maximum."))
     election_timeout_max_ms: float = quantity(300.0, N_("Maximum election timeout"), "ms", ge=1, le=3_600_000, source=PAPER + ", 5.2 and 9.3")
     heartbeat_ms: float = quantity(75.0, N_("Heartbeat interval"), "ms", ge=0.1, le=3_600_000,
                                    source=PAPER + ", 9.3",
-                                   about=N_("The paper's measurements use half the minimum election timeout."))
+                                   about=N_("The measurements in the Raft paper use a heartbeat interval of half the minimum election "
+                                            "timeout."))
     pre_vote: bool = quantity(False, N_("Pre-vote"), source=PAPER, about=N_(
         "A server checks that it could win before starting an election, so a partitioned server does not disrupt the cluster when it "
         "rejoins (Raft dissertation, 9.6)."))
@@ -87,10 +89,11 @@ class Config(ActorConfig, title=N_("Raft")):
                                         about=N_("A client that gets no response within this time sends the same command to another "
                                                  "server."))
     retry_pause_ms: float = quantity(30.0, N_("Backoff when there is no leader"), "ms", ge=1, le=3_600_000,
-                                     about=N_("How long a client waits after a server reports that there is no known leader."))
+                                     about=N_("How long a client waits before retrying when a server replies that it does not know the "
+                                              "leader."))
     give_up_ms: float = quantity(2000.0, N_("Client deadline"), "ms", ge=1, le=86_400_000,
-                                 about=N_("After this time the outcome is unknown: the operation may have taken effect, or may do so "
-                                          "later."))
+                                 about=N_("After this time the client gives up, and the outcome is unknown: the operation may have "
+                                          "taken effect, or may do so later."))
     change_every_s: float | None = quantity(None, N_("Membership change interval"), "s", ge=0.001, le=86_400, about=N_(
         "How often the admin client removes a server or adds one back. Empty: only on request."))
     faulty: Literal["none", *TWINS] = quantity("none", N_("Planted bug"), about=N_("Disables one of the protocol's rules."))

@@ -10,8 +10,8 @@ from simulator.engine.words import N_
 from simulator.systems.raft import log as logs
 from simulator.systems.raft.messages import Entry
 
-MATCH = N_("{node} has entry {index} of term {term}, but an entry with the same index and term had a different command or predecessor "
-           "earlier in the run.")
+MATCH = N_("{node} has an entry at index {index} with term {term}, but earlier in the run an entry with the same index and term had a "
+           "different command or preceding entry.")
 APPLIED = N_("{node} applied an entry from term {term} at index {index}, where a different entry (term {other}) had already been applied.")
 
 

@@ -40,7 +40,7 @@ class Snapshot(NamedTuple):
 
 
 class RequestVote(NamedTuple):
-    """A candidate requests a vote. disrupt: a forced election, so vote even if there is a known leader."""
+    """A candidate requests a vote. disrupt: marks a forced election, in which servers may vote even if they know of a current leader."""
 
     term: int
     last_log_index: int
@@ -64,7 +64,8 @@ class RequestPreVote(NamedTuple):
 
 
 class PreVote(NamedTuple):
-    """The response to RequestPreVote: granted with the requested term, or denied with the voter's own term."""
+    """The response to RequestPreVote. It carries the requested term if the pre-vote is granted, or the voter's own term if it is
+    denied."""
 
     term: int
     granted: bool
@@ -82,8 +83,9 @@ class AppendEntries(NamedTuple):
 
 
 class AppendEntriesReply(NamedTuple):
-    """The response to AppendEntries. index: on success, the last entry known to match the leader's log; on failure, the prev_log_index
-    that did not match, with a hint: the term of the conflicting entry (None if there is no entry) and the index to try next."""
+    """The response to AppendEntries. On success, index is the last entry known to match the leader's log. On failure, index is the
+    prev_log_index that did not match, and a hint gives the term of the conflicting entry (None if there is no entry) and the index to
+    try next."""
 
     term: int
     success: bool
@@ -94,7 +96,7 @@ class AppendEntriesReply(NamedTuple):
 
 
 class InstallSnapshot(NamedTuple):
-    """A leader's snapshot, for a follower so far behind that its entries are no longer in the log."""
+    """The leader's snapshot, sent to a follower so far behind that the entries it needs are no longer in the leader's log."""
 
     term: int
     snapshot: Snapshot
@@ -110,7 +112,7 @@ class InstallSnapshotReply(NamedTuple):
 
 
 class ClientRequest(NamedTuple):
-    """A client command. A retry has the same serial."""
+    """A client command. A retry carries the same serial number as the original."""
 
     serial: int
     f: str

@@ -30,8 +30,8 @@ from simulator.systems.replicated_log.story import STORY
 
 @actors(
     title=N_("Replicated log (Kafka)"),
-    summary=N_("A model of Kafka: brokers replicate partitions from their leaders. See when a record is durable, when consumers can "
-               "read it, and what that costs."),
+    summary=N_("A model of Kafka: each partition is replicated from its leader to followers on other brokers. See when a record becomes "
+               "durable, when consumers can read it, and what these guarantees cost."),
     config=Config,
     estimate=estimate,
     parse_estimate=unknown,
@@ -49,8 +49,8 @@ from simulator.systems.replicated_log.story import STORY
         N_("Follower fetching, high watermarks, in-sync replicas (ISR) with a lag limit, and acks=0, 1 or all."),
         N_("KRaft controllers with their own log and elections; a metadata change takes effect only once a majority has stored it."),
         N_("Broker registration, heartbeats and fencing; controlled shutdown; eligible leader replicas (ELR); unclean leader election."),
-        N_("Leader epochs: a follower truncates its log where it diverges from the leader's, and repeats the check if it lacks that "
-           "epoch."),
+        N_("Leader epochs: a follower truncates its log at the point where it diverges from the leader's log. If the follower does not "
+           "have the epoch that the leader reports, it repeats the check."),
         N_("Producer batching and retries; each partition tracks the last five batches per producer for deduplication."),
         N_("Transactions: a coordinator with its own replicated log, transaction markers, producer fencing and read_committed consumers."),
         N_("Segment-based retention, log compaction, partition reassignment, preferred leaders and quotas."),
@@ -60,8 +60,8 @@ from simulator.systems.replicated_log.story import STORY
     ),
     left_out=(
         N_("Metadata log snapshots and controller quorum changes: a controller that has lost its disk never votes again."),
-        N_("Disk I/O time: data volume affects only message size, so records wait only for the network."),
-        N_("Records are identified by number only: a batch represents all the records in it."),
+        N_("Disk I/O time: disk access takes no time here. Record size affects only the size of network messages."),
+        N_("Record contents: records are identified only by number, and a batch is simulated as a single unit."),
         N_("Fetching from the nearest replica, tiered storage, share groups, and multiple disks per broker (JBOD)."),
         N_("Bootstrapping: at the start, clients already know the leaders, all replicas are in sync, and controller-0 is the active "
            "controller."),
@@ -69,10 +69,11 @@ from simulator.systems.replicated_log.story import STORY
         N_("Internal topics have only the partitions that are in use."),
         N_("Group members choose their own IDs. There is no static membership, no pattern subscription, and no migration between the "
            "two group protocols."),
-        N_("Adaptive partitioning: records without a key avoid leaderless partitions, but not slow brokers. The sticky partitioner "
-           "switches away from a leaderless partition immediately, whereas Kafka fills the batch first."),
-        N_("Clock skew and drift affect a node's timers and consumer group sessions. Record timestamps, retention, follower lag, broker "
-           "sessions, and request and transaction timeouts use true time."),
+        N_("Adaptive partitioning: for records without a key, the producer avoids partitions that have no leader, but does not avoid "
+           "slow brokers. The sticky partitioner leaves a leaderless partition immediately, whereas Kafka fills the current batch "
+           "first."),
+        N_("Clock skew and drift affect a node's timers and consumer group sessions. They do not affect record timestamps, retention, "
+           "follower lag, broker sessions, request timeouts or transaction timeouts."),
     ),
     messages=(*MESSAGES, *group_messages.MESSAGES),
     story={**STORY, **group_story.STORY},

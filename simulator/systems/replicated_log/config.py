@@ -18,7 +18,8 @@ SAME_AS_OTHERS = N_("Empty: the same as for other messages.")
 PLANTED_BUGS = {
     "acknowledges_before_the_isr": N_(
         "The leader acknowledges a record once min.insync.replicas replicas have it, instead of waiting for the whole ISR."),
-    "isr_used_before_it_is_stored": N_("The leader uses a shrunken ISR before the controllers have committed the change."),
+    "isr_used_before_it_is_stored": N_("After removing a replica from the ISR, the leader uses the smaller ISR before the controllers "
+                                       "have committed the change."),
     "sequences_forgotten": N_("A new leader does not know the producers' sequence numbers, so it stores a retried batch twice."),
     "cuts_to_its_high_watermark": N_(
         "After a leader change, a follower truncates its log to its own high watermark instead of using leader epochs."),
@@ -46,7 +47,8 @@ class Legs(NetworkOptions, title=N_("Network")):
 
 
 class Config(ActorConfig, title=N_("Replicated log (Kafka)")):
-    __doc__ = N_("A Kafka cluster: brokers that store partitions, KRaft controllers that track the leaders, producers and consumers.")
+    __doc__ = N_("A Kafka cluster with producers and consumers. Brokers store the partitions, and KRaft controllers track each "
+                 "partition's leader.")
 
     topics: Topics = Field(default=Topics(), title=N_("Topics"), description=N_("Partitioning, replication and retention of topics."))
     brokers: Brokers = Field(default=Brokers(), title=N_("Brokers"), description=N_(
@@ -57,12 +59,12 @@ class Config(ActorConfig, title=N_("Replicated log (Kafka)")):
                                  description=N_("Each producer's workload and delivery guarantees."))
     consumers: Consumers = Field(default=Consumers(), title=N_("Consumers"), description=N_("Consumer settings and processing speed."))
     coordinators: Coordinators = Field(default=Coordinators(), title=N_("Group coordinators"), description=N_(
-        "The brokers that lead the partitions holding group metadata and committed offsets."))
+        "A group's coordinator is the broker that leads the partition holding the group's metadata and committed offsets."))
     network: Legs = Field(default=Legs.model_validate({}), title=N_("Network"), json_schema_extra=CHOICE,
                           description=N_("How messages travel between nodes."))
     every_heartbeat: bool = quantity(False, N_("Send every heartbeat"), only_set=True, about=N_(
-        "When off, broker heartbeats and empty fetches that carry no new information are computed instead of sent, which speeds up the "
-        "simulation. With a constant network delay the history is identical."))
+        "When off, broker heartbeats and empty fetches that carry no new information are not sent; their effect is calculated instead, "
+        "which speeds up the simulation. If the network delay is constant, the history is the same either way."))
     faulty: Literal["none", *PLANTED_BUGS] = quantity(  # type: ignore[valid-type]
         "none", N_("Planted bug"), about=N_("Disables one of the protocol's rules."))
 

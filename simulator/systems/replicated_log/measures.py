@@ -55,7 +55,7 @@ def metrics(world: Cluster[Config]) -> list[groups.Metric]:
     stored, above = deliveries.stored(world)
     overridden: list[groups.Metric] = []
     if world.options.producers.idempotence_overridden:
-        title = N_("Producers with idempotence disabled (it requires acks=all and at most 5 in-flight requests)")
+        title = N_("Producers with idempotence disabled (idempotence requires acks=all and at most 5 in-flight requests)")
         overridden.append(("idempotence_off", title, len(world.of(ProducerState)), ""))
     return [
         ("written", N_("Records written by producers"), responses.total(), ""),
@@ -66,7 +66,7 @@ def metrics(world: Cluster[Config]) -> list[groups.Metric]:
         ("stored_twice", N_("Records stored more than once"), deliveries.stored_twice(world), ""),
         *overridden,
         ("stored", N_("Records appended to the partitions"), stored, ""),
-        ("above_high_watermark", N_("Records above the high watermark"), above, ""),
+        ("above_high_watermark", N_("Records above the high watermark (not yet committed)"), above, ""),
         ("read", N_("Records processed by consumers"), lag_tracker(world).read, ""),
         ("under_replicated", N_("UnderReplicatedPartitions: a replica is out of sync"), under_replicated(world), ""),
         ("under_min_isr", N_("UnderMinIsrPartitionCount: writes with acks=all are rejected"), under_min_isr(world), ""),
@@ -75,7 +75,7 @@ def metrics(world: Cluster[Config]) -> list[groups.Metric]:
         ("expansions", N_("IsrExpands: times an ISR expanded"), history.expansions, ""),
         ("elections", N_("LeaderElections: partition leader changes"), history.elections, ""),
         ("unclean", N_("UncleanLeaderElections: the new leader may be missing records"), history.unclean, ""),
-        ("truncated", N_("Records truncated by replicas"), history.truncated_ever, ""),
+        ("truncated", N_("Records truncated from replica logs"), history.truncated_ever, ""),
         *groups.metrics(world),
     ]
 

@@ -104,7 +104,8 @@ class BrokerHeartbeat(NamedTuple):
 
 
 class BrokerHeartbeatResponse(NamedTuple):
-    """The response to a heartbeat. end: the committed metadata offset. may_stop: whether the broker no longer leads any partition."""
+    """The response to a heartbeat. end: the committed metadata offset. may_stop: whether the broker can shut down because it no longer
+    leads any partition."""
 
     error: str
     end: int
@@ -159,7 +160,8 @@ class PartitionBatch(NamedTuple):
 
 
 class Produce(NamedTuple):
-    """A producer's batches, at most one per partition. acks: the number of replicas required; -1 means all in-sync replicas."""
+    """A producer sends batches of records, at most one per partition. acks: how many replicas must have a batch before it is
+    acknowledged; -1 means all in-sync replicas."""
 
     number: int
     acks: int
@@ -176,7 +178,8 @@ class Result(NamedTuple):
 
 
 class ProduceResponse(NamedTuple):
-    """The response to the Produce request with this number. throttle_ms: how long the producer is throttled by its quota."""
+    """The response to the Produce request with the same number. throttle_ms: how long the producer is throttled for exceeding its
+    quota."""
 
     number: int
     results: tuple[Result, ...]
@@ -193,8 +196,9 @@ class FetchPosition(NamedTuple):
 
 
 class Fetch(NamedTuple):
-    """A follower or consumer fetches records. A follower's fetch offsets confirm that it has all earlier records. number: increases
-    with each fetch from this leader. after: the previous fetch's number. whole: whether this is a full or an incremental fetch."""
+    """A follower or consumer fetches records. By fetching from an offset, a follower confirms that it has all earlier records. number:
+    the sequence number of this fetch from this leader. after: the previous fetch's number. whole: true for a full fetch, false for an
+    incremental one."""
 
     number: int
     after: int
@@ -220,7 +224,7 @@ class PartitionData(NamedTuple):
 
 
 class FetchResponse(NamedTuple):
-    """The response to the fetch with this number. known: whether the leader still had the fetch session. throttle_ms: see
+    """The response to the Fetch request with the same number. known: whether the leader still had the fetch session. throttle_ms: see
     ProduceResponse."""
 
     number: int
@@ -239,7 +243,8 @@ class InitProducerId(NamedTuple):
 
 
 class InitProducerIdResponse(NamedTuple):
-    """The producer ID and epoch. numbers: the committed progress of its transactional ID, as (partition, records)."""
+    """The assigned producer ID and epoch. numbers: how many records have been committed under this transactional ID, as (partition,
+    records)."""
 
     error: str
     producer: int
@@ -248,7 +253,7 @@ class InitProducerIdResponse(NamedTuple):
 
 
 class AddPartitionsToTxn(NamedTuple):
-    """A transaction is about to write to these partitions."""
+    """A producer registers the partitions that its transaction is about to write to."""
 
     id: str
     epoch: int
@@ -262,7 +267,7 @@ class AddPartitionsToTxnResponse(NamedTuple):
 
 
 class EndTxn(NamedTuple):
-    """A producer commits or aborts its transaction. numbers: its progress at the end of the transaction."""
+    """A producer commits or aborts its transaction. numbers: the producer's record count per partition at the end of the transaction."""
 
     id: str
     epoch: int
@@ -271,7 +276,8 @@ class EndTxn(NamedTuple):
 
 
 class EndTxnResponse(NamedTuple):
-    """The outcome is decided and stored on all in-sync replicas. epoch: the producer epoch for the next transaction."""
+    """Confirms that the transaction's outcome is decided and stored on all in-sync replicas. epoch: the producer epoch for the next
+    transaction."""
 
     error: str
     epoch: int

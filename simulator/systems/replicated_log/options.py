@@ -18,19 +18,19 @@ CHOICE: JsonDict = {"unit": "", "source": CHOSEN}
 
 
 class Topics(Option, title=N_("Topics")):
-    __doc__ = N_("All topics share these settings. They are named t0, t1, …, and their partitions t0-0, t0-1, …")
+    __doc__ = N_("These settings apply to all topics. Topics are named t0, t1, …, and partitions t0-0, t0-1, …")
 
     count: int = quantity(1, N_("Topics"), ge=1, le=100)
     partitions: int = quantity(3, N_("Partitions per topic"), ge=1, le=1000)
     replication_factor: int = quantity(1, N_("Replication factor"), ge=1, le=15, source=REPLICATION + "default.replication.factor")
     min_insync_replicas: int = quantity(1, N_("Minimum in-sync replicas"), ge=1, le=15, source=SERVER + "min.insync.replicas", about=N_(
-        "With fewer in-sync replicas than this, writes with acks=all are rejected."))
+        "Kafka's min.insync.replicas: if a partition has fewer in-sync replicas than this, writes with acks=all are rejected."))
     unclean_election: bool = quantity(
         False, N_("Unclean leader election"), source=REPLICATION + "unclean.leader.election.enable",
         about=N_("Allows an out-of-sync replica to become leader when no other is available, at the risk of data loss."))
     placement: str = quantity("", N_("Manual replica assignment"), pattern=PLACEMENT, max_length=4000, about=N_(
-        "Broker IDs with the preferred leader first, such as 2,0,1. Separate partitions with semicolons; the list repeats for any "
-        "remaining partitions. Empty: round-robin."))
+        "The broker IDs of each partition's replicas, preferred leader first, such as 2,0,1. Separate partitions with semicolons; if "
+        "there are more partitions than entries, the entries are reused in order. Empty: replicas are assigned round-robin."))
     cleanup: Literal["delete", "compact"] = quantity("delete", N_("Cleanup policy"), source=TOPIC + "cleanup.policy", labels={
         "delete": N_("delete old records"), "compact": N_("compact: keep the latest record per key")})
     retention_s: float = quantity(604_800.0, N_("Retention time"), "s", ge=0.01, le=31_536_000, source=LOG + "retention.ms", about=N_(
@@ -56,25 +56,26 @@ class Brokers(Option, title=N_("Brokers")):
     count: int = quantity(3, N_("Brokers"), ge=1, le=200)
     lag_time_max_s: float = quantity(
         30.0, N_("Maximum replica lag time"), "s", ge=0.01, le=86_400, source=REPLICATION + "replica.lag.time.max.ms",
-        about=N_("A follower that has not caught up within this time is removed from the ISR. The leader checks twice in each such "
-                 "period."))
+        about=N_("A follower that has not caught up with the leader within this time is removed from the ISR. The leader checks for "
+                 "lagging followers twice per interval."))
     fetch_wait_ms: float = quantity(500.0, N_("Maximum follower fetch wait"), "ms", ge=1, le=600_000,
                                     source=REPLICATION + "replica.fetch.wait.max.ms")
     heartbeat_s: float = quantity(2.0, N_("Heartbeat interval"), "s", ge=0.01, le=3600, source=KRAFT + "broker.heartbeat.interval.ms")
     session_s: float = quantity(9.0, N_("Broker session timeout"), "s", ge=0.01, le=86_400, source=KRAFT + "broker.session.timeout.ms")
     eligible_leader_replicas: bool = quantity(True, N_("Eligible leader replicas (ELR)"), source="KIP-966; Kafka 4.1", about=N_(
-        "When too few replicas are in sync, the controllers track which replicas outside the ISR can still become leader without data "
-        "loss."))
+        "When the ISR falls below min.insync.replicas, the controllers track which replicas outside the ISR can still become leader "
+        "without data loss."))
     balance_s: float | None = quantity(
         300.0, N_("Preferred leader election interval"), "s", ge=0.01, le=86_400,
-        source=REPLICATION + "leader.imbalance.check.interval.seconds", about=N_("Empty: only when triggered by an action."))
+        source=REPLICATION + "leader.imbalance.check.interval.seconds", about=N_(
+            "Empty: preferred leader elections run only when you trigger them with an action."))
     cleanup_s: float = quantity(300.0, N_("Retention check interval"), "s", ge=0.01, le=86_400,
                                 source=SERVER + "log.retention.check.interval.ms")
     cleaner_s: float = quantity(15.0, N_("Compaction check interval"), "s", ge=0.01, le=86_400,
                               source="CleanerConfig, log.cleaner.backoff.ms")
     power_cut: bool = quantity(False, N_("Treat crashes as power failures"), about=N_(
-        "When on, a broker crash loses data that the operating system had not flushed to disk. When off, only the process crashes. "
-        "Brokers do not fsync."))
+        "Brokers do not call fsync. When this is on, a broker crash loses any data that the operating system had not yet flushed to "
+        "disk. When it is off, only the process crashes and that data survives."))
     produce_quota_kb_s: float | None = quantity(None, N_("Producer quota per broker"), "kB/s", ge=0.001, le=1e9,
                                                 source="QuotaConfig, producer_byte_rate", about=N_("Leave empty for no limit."))
     fetch_quota_kb_s: float | None = quantity(None, N_("Consumer quota per broker"), "kB/s", ge=0.001, le=1e9,
@@ -96,7 +97,7 @@ class Controllers(Option, title=N_("Controllers")):
                  "has not fetched from it within 1.5 times this timeout."))
     election_timeout_s: float = quantity(
         1.0, N_("Quorum election timeout"), "s", ge=0.01, le=3600, source=QUORUM + "controller.quorum.election.timeout.ms",
-        about=N_("A candidate that has not won retries after a random delay of between one and two election timeouts."))
+        about=N_("If a candidate does not win the election, it retries after a random delay of one to two times this timeout."))
 
 
 class Producers(Option, title=N_("Producers")):
@@ -110,7 +111,7 @@ class Producers(Option, title=N_("Producers")):
         "Brokers detect and discard duplicate batches. Requires acks=all and at most 5 in-flight requests."))
     between: Delay | None = Field(
         default=ExponentialDelay(minimum_ms=0, mean_ms=100), title=N_("Time between records"), json_schema_extra=CHOICE,
-        description=N_("Per producer. Empty: records are sent only by actions."))
+        description=N_("The interval between one producer's records. Empty: records are sent only when you trigger an action."))
     records: int | None = quantity(None, N_("Records per producer"), ge=0, le=1_000_000_000, about=N_(
         "The number of records each producer sends automatically. Empty: unlimited."))
     partitioner: Literal["sticky", "round_robin", "keys"] = quantity(
@@ -131,11 +132,12 @@ class Producers(Option, title=N_("Producers")):
     delivery_timeout_s: float = quantity(120.0, N_("Delivery timeout"), "s", ge=0.01, le=864_000,
                                          source=PRODUCER + "delivery.timeout.ms")
     transaction_ms: float | None = quantity(None, N_("Transaction duration"), "ms", ge=0.001, le=86_400_000, about=N_(
-        "After this time the transaction is committed and the next one begins. Empty: no transactions."))
+        "How long a producer keeps a transaction open before ending it and starting the next. Empty: transactions are not used."))
     aborts: float = quantity(0.0, N_("Aborted transactions"), ge=0, le=1, about=N_(
         "The fraction of transactions that the producer aborts."))
     one_transactional_id: bool = quantity(False, N_("Shared transactional ID"), about=N_(
-        "Each new producer fences the previous one, as a second instance of the same application would."))
+        "All producers use the same transactional ID, so each new producer fences the previous one, as a second instance of the same "
+        "application would."))
     transaction_timeout_s: float = quantity(60.0, N_("Transaction timeout"), "s", ge=0.01, le=86_400,
                                             source=PRODUCER + "transaction.timeout.ms")
     transaction_scan_s: float = quantity(10.0, N_("Transaction timeout check interval"), "s", ge=0.01, le=86_400,

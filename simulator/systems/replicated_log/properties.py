@@ -85,7 +85,7 @@ def committed_records_are_kept(world: World[Config]) -> Breach | None:
         last = end_of(known)
         for batch in removed:
             if batch.base < last and batch in known[-LOOKBACK:] and not may_lose(world, replica.partition):
-                return Breach(N_("{node} truncated {batch} from {partition} after it had been committed."),
+                return Breach(N_("{node} truncated {batch} from {partition}, although that batch was already committed."),
                               node=world.node.id, batch=batch_name(batch), partition=replica.partition)
     return None
 
@@ -98,7 +98,7 @@ def _differs(replica: Replica, known: list[Batch]) -> Batch | None:
     return None
 
 
-@always(N_("Durability: a cleanly elected leader has every record acknowledged with acks=all."),
+@always(N_("Durability: a new leader has every record that was acknowledged with acks=all, unless the election was unclean."),
         watch=("leads", "operations"))
 def acknowledged_records_stay(world: World[Config]) -> Breach | None:
     history, operation = history_of(world), world.operation

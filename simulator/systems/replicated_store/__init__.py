@@ -68,26 +68,30 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
         "D. Peng, F. Dabek, Large-scale Incremental Processing Using Distributed Transactions and Notifications, OSDI 2010",
     ),
     modelled=(
-        N_("ABD: leaderless, with two majority phases, (counter, client) version tags and write-back on reads."),
+        N_("ABD: leaderless replication. Each operation has two phases that each need a majority; versions are tagged (counter, "
+           "client), and a read writes back the value it returns."),
         N_("Consensus log: terms, persisted votes, the commit rule, log repair and compaction; reads go through the log."),
-        N_("Sequential: the same log, with reads from the nearest replica and monotonic sessions across replicas."),
-        N_("Causal: vector clocks delay a write until its dependencies arrive; the higher Lamport timestamp wins a conflict."),
-        N_("Dynamo: N, R and W, client-side coordination, sloppy quorums, hinted handoff, read repair and Merkle trees; last write "
-           "wins, siblings or a CRDT counter."),
-        N_("Primary-backup and chain replication: views set by a master, epochs, leases, ordered updates and catch-up of joining "
-           "replicas."),
+        N_("Sequential consistency: writes go through the consensus log and reads are served by the nearest replica. A client's reads "
+           "stay monotonic even if it switches replicas."),
+        N_("Causal consistency: replicas use vector clocks to hold back a write until its dependencies arrive. In a conflict, the write "
+           "with the higher Lamport timestamp wins."),
+        N_("Dynamo: N, R and W, client-side coordination, sloppy quorums, hinted handoff, read repair and Merkle trees. Conflicts are "
+           "handled by last write wins, siblings or a CRDT counter."),
+        N_("Primary-backup and chain replication: a master decides the membership (view) for each epoch. Includes leases, ordered "
+           "updates and catch-up for joining replicas."),
         N_("Cross-shard transactions: two-phase commit, with strict two-phase locking, snapshot isolation or read committed."),
         N_("Client sessions that stick to one replica, fail over to the next, or use a different replica for each request."),
     ),
     left_out=(
-        N_("The master is a single node with a disk: while it is down, no replica is replaced."),
+        N_("The master is a single node and is not replicated: while it is down, failed replicas cannot be replaced."),
         N_("Leases rely on clocks that do not jump and that run at nearly the same speed."),
         N_("Last write wins relies on the clients' clocks: with clock skew, an earlier write can win."),
         N_("Deletes and tombstones."),
-        N_("Clients never retry a write sent through a replica: if it times out, its outcome stays unknown."),
+        N_("Clients never retry a write that they sent to a replica: if the write times out, its outcome stays unknown."),
         N_("Recovery from disk loss: only chain and primary-backup replication restore a replica's keys."),
         N_("Membership changes by joint consensus, and conflict hints for faster log repair."),
-        N_("Replication of shards and of the timestamp oracle: a crashed shard blocks its keys, and a crashed oracle blocks all clients."),
+        N_("Replication of shards and of the timestamp oracle: if a shard crashes, its keys are unavailable, and if the oracle crashes, "
+           "all clients are blocked."),
         N_("Virtual nodes and key migration: here each key has its own preference list that covers all replicas."),
     ),
     messages=(*MESSAGES, *TRANSACTIONAL),

@@ -22,7 +22,8 @@ def _leg(title: str) -> Delay | None:
 
 
 class StoreNetwork(NetworkOptions, title=N_("Network")):
-    __doc__ = N_("Network behaviour between nodes. The four messages of a quorum operation (WARS) can have their own delay distributions.")
+    __doc__ = N_("Network behaviour between nodes. Each of the four messages in the WARS model (write, acknowledgement, read, response) "
+                 "can have its own delay distribution.")
 
     write: Delay | None = _leg(N_("W: write request"))
     acknowledgement: Delay | None = _leg(N_("A: write acknowledgement"))
@@ -56,8 +57,8 @@ class Config(ActorConfig, title=N_("Replicated store")):
                                         about=N_("After a timeout, the outcome of a write is unknown: it may have taken effect, or may "
                                                  "do so later."))
     write_until_s: float | None = quantity(None, N_("Stop writes after"), "s", ge=0, le=7_776_000,
-                                           about=N_("After this time clients only read, which shows whether the replicas converge. "
-                                                    "Empty: never."))
+                                           about=N_("After this time, clients issue only reads, so you can see whether the replicas "
+                                                    "converge. Empty: writes never stop."))
     mtbf_s: float | None = quantity(None, N_("Mean time between failures"), "s", ge=0.001, le=7_776_000, about=N_(
         "A replica's mean uptime before a crash (exponentially distributed). Empty: replicas crash only through actions and the nemesis."))
     mttr_s: float = quantity(1.0, N_("Mean time to repair"), "s", ge=0.001, le=7_776_000, about=N_(

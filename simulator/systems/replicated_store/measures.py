@@ -23,10 +23,10 @@ def metrics(world) -> list[tuple]:
         ("majority_nines", N_("Majority uptime, in nines"), nines(majority_up(world)), ""),
         ("majority_computed", N_("Majority uptime, predicted from MTBF and MTTR"), computed(world.options), ""),
         ("stale", N_("Stale reads"), stale_reads(world), ""),
-        ("stale_share", N_("Fraction of reads after a write that are stale"), sum(stale for _age, stale in ages) / len(ages) if ages else None, ""),
+        ("stale_share", N_("Fraction of stale reads, among reads that follow a write"), sum(stale for _age, stale in ages) / len(ages) if ages else None, ""),
         ("missed", N_("Reads that violate causality"), counts["missed"] if past(world).ordered else None, ""),
         ("refused", N_("Rejected or timed-out operations"), counts["refused"], ""),
-        ("lost", N_("Acknowledged writes missing on a new leader"), len(past(world).lost), ""),
+        ("lost", N_("Acknowledged writes that a new leader is missing"), len(past(world).lost), ""),
         ("divergent", N_("Divergent keys at the end"), known_divergent(world), ""),
         ("repaired", N_("Read repairs sent"), totals["repaired"], ""),
         ("mended", N_("Keys repaired by anti-entropy"), totals["mended"], ""),
@@ -55,10 +55,11 @@ def _between_transactions(world) -> list[tuple]:
 
 AGES_MS = {"at_once": (0, 1), "1_ms": (1, 2), "2_ms": (2, 5), "5_ms": (5, 10), "10_ms": (10, 1e12)}
 AGE_TITLES = {
-    "at_once": N_("Stale read fraction, up to 1 ms after the last acknowledgement"), "1_ms": N_(
-        "Stale read fraction, 1 to 2 ms after the last acknowledgement"),
-    "2_ms": N_("Stale read fraction, 2 to 5 ms after the last acknowledgement"), "5_ms": N_("Stale read fraction, 5 to 10 ms after the last acknowledgement"),
-    "10_ms": N_("Stale read fraction, over 10 ms after the last acknowledgement"),
+    "at_once": N_("Fraction of stale reads, up to 1 ms after the latest write was acknowledged"), "1_ms": N_(
+        "Fraction of stale reads, 1 to 2 ms after the latest write was acknowledged"),
+    "2_ms": N_("Fraction of stale reads, 2 to 5 ms after the latest write was acknowledged"), "5_ms": N_(
+        "Fraction of stale reads, 5 to 10 ms after the latest write was acknowledged"),
+    "10_ms": N_("Fraction of stale reads, over 10 ms after the latest write was acknowledged"),
 }
 
 

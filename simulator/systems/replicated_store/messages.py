@@ -36,7 +36,8 @@ NOTHING = Version()
 
 
 class Request(NamedTuple):
-    """A client's operation `number`; a replica may forward it. after: the state its session has already observed."""
+    """A client's request for operation `number`; a replica may forward it to another replica. after: the state that the client's
+    session has already observed."""
 
     client: str
     number: int
@@ -79,8 +80,8 @@ class Fetched(NamedTuple):
 
 
 class Store(NamedTuple):
-    """A request to store this version unless the replica has a newer one. owner: the unreachable replica that a hinted write is meant
-    for."""
+    """A request to store this version unless the replica has a newer one. owner: for hinted handoff, the unreachable replica that the
+    write is meant for."""
 
     number: int
     key: str
@@ -106,20 +107,21 @@ class Handoff(NamedTuple):
 
 
 class HandedOff(NamedTuple):
-    """The owner has stored the write, so the hint can be deleted."""
+    """Confirms that the intended replica has stored the hinted write, so the hint can be deleted."""
 
     key: str
     state: object
 
 
 class Hashes(NamedTuple):
-    """Merkle tree nodes over the keys that both replicas hold, as (number, hash); number 1 is the root."""
+    """Nodes of the Merkle tree built over the keys that both replicas hold, as (number, hash). Node 1 is the root."""
 
     nodes: tuple
 
 
 class Entries(NamedTuple):
-    """The contents of the Merkle tree leaves that differ, as (key, state). answer: whether the receiver should reply with its own."""
+    """The contents of the Merkle tree leaves that differ, as (key, state). answer: whether the receiver should reply with the contents
+    of its own leaves."""
 
     leaves: tuple
     entries: tuple
@@ -140,7 +142,7 @@ class Update(NamedTuple):
 
 
 class Spread(NamedTuple):
-    """A replica propagates writes, local or remote, that the receiver may be missing."""
+    """A replica sends writes that the receiver may be missing, including writes that originated on other replicas."""
 
     updates: tuple[Update, ...]
 
@@ -207,7 +209,7 @@ class Append(NamedTuple):
 
 
 class Appended(NamedTuple):
-    """On success, the follower's log matches the leader's up to `index`; on failure, it ends at `index`."""
+    """On success, the follower's log matches the leader's up to `index`. On failure, `index` is the end of the follower's log."""
 
     epoch: int
     ok: bool
@@ -215,7 +217,7 @@ class Appended(NamedTuple):
 
 
 class Install(NamedTuple):
-    """A snapshot that replaces entries the leader has compacted."""
+    """A snapshot, sent in place of log entries that the leader has already compacted."""
 
     epoch: int
     base: Base
@@ -240,7 +242,8 @@ class Alive(NamedTuple):
 
 
 class Granted(NamedTuple):
-    """The master acknowledges the heartbeat sent at `sent_ns`. If the replica is in the view, its lease runs from that time."""
+    """The master acknowledges the heartbeat sent at `sent_ns`. If the replica is a member of the current view, its lease is renewed
+    from that time."""
 
     sent_ns: int
     view: View
@@ -253,21 +256,21 @@ class Prepare(NamedTuple):
 
 
 class Prepared(NamedTuple):
-    """`at`: the (epoch, number) of the replica's last update."""
+    """A replica reports its progress. `at`: the (epoch, number) of its last update."""
 
     epoch: int
     at: tuple[int, int]
 
 
 class NewView(NamedTuple):
-    """All members have agreed, and this view is now in effect."""
+    """Announces that all members have accepted this view, which is now in effect."""
 
     epoch: int
     view: View
 
 
 class Recruit(NamedTuple):
-    """A request to bring a live replica outside the view up to date."""
+    """A state transfer request for a replica that is running but is not yet a member of the view."""
 
     epoch: int
     replica: str
@@ -292,7 +295,7 @@ class Change(NamedTuple):
 
 
 class Ship(NamedTuple):
-    """Updates in order, starting at number `first`. trim: the last update that all members have."""
+    """A sequence of updates, starting at number `first`. trim: the latest update that all members of the view already have."""
 
     epoch: int
     first: int

@@ -15,9 +15,9 @@ IN_FLIGHT_NS = 1_000_000_000
 """How long messages are thought to be on their way."""
 
 
-@always(N_("No stale reads, in designs that guarantee it. With ABD, the consensus log, synchronous backups or chain replication, a read "
-           "reflects every write and read that completed before it began. With strict quorums (R + W > N), it reflects every completed "
-           "write."), watch=("operations", "health"))
+@always(N_("No stale reads (checked only for designs with this guarantee). With ABD, the consensus log, synchronous backups or chain "
+           "replication, a read reflects every write and read that completed before it began. With strict quorums (R + W > N), a read "
+           "reflects every completed write."), watch=("operations", "health"))
 def reads_are_fresh(world):
     if world.operation is None:
         return past(world).look_who_is_up(world)  # for the availability of every design
@@ -31,8 +31,8 @@ def reads_are_fresh(world):
                   client=operation.client, key=operation.key, value=operation.result)
 
 
-@always(N_("Causal consistency, in designs that guarantee it: no client reads a version older than one in its causal past, which "
-           "includes its own reads and writes and their dependencies."), watch=("operations",))
+@always(N_("Causal consistency (checked only for designs with this guarantee): a client never reads a version older than one in its "
+           "causal past. The causal past includes the client's own reads and writes, and everything they depend on."), watch=("operations",))
 def causes_are_seen(world):
     operation, told = ended(world)
     if told is None or told.missed is None or not past(world).causal:
@@ -50,13 +50,13 @@ def acknowledged_writes_are_stored(world):
     has = sum(node.keeps(node.disk.holds, operation.key, told.tag) for node in world.of("replica"))
     if has >= promised:
         return None
-    return Breach(N_("{client} received an acknowledgement for {key} = {value} with the write on only {has} of the {promised} required "
-                     "disks."),
+    return Breach(N_("{client} received an acknowledgement for {key} = {value} when the write was on only {has} of the {promised} "
+                     "required disks."),
                   client=operation.client, key=operation.key, value=operation.value, promised=promised, has=has)
 
 
-@always(N_("Durability, in designs that guarantee it: every new leader has each acknowledged write, as long as fewer replicas fail than "
-           "hold it."),
+@always(N_("Durability (checked only for designs with this guarantee): a new leader has every acknowledged write, as long as the number "
+           "of failed replicas is less than the number that stored the write."),
         watch=("leading",))
 def leaders_have_acknowledged_writes(world):
     node, found = world.node, past(world)
@@ -85,7 +85,8 @@ def one_leader_an_epoch(world):
     return Breach(N_("{a} and {b} are both leader in epoch {epoch}."), a=other, b=node.id, epoch=node.epoch)
 
 
-@always(N_("No split brain: once a newer epoch has served a request, no later request is served by an older epoch."), watch=("operations",))
+@always(N_("No split brain: once the leader of a newer epoch has served a request, no later request is served by the leader of an older "
+           "epoch."), watch=("operations",))
 def no_split_brain(world):
     operation, told = ended(world)
     if told is None or told.epoch is None or told.epoch >= told.before:
@@ -121,7 +122,7 @@ def read_repair_mends(world):
     return None
 
 
-@always(N_("Causal delivery: a replica makes a write visible only after all its dependencies."), watch=("applied",), when=("replication.name", ("causal",)))
+@always(N_("Causal delivery: a replica makes a write visible only after all the writes it depends on are visible."), watch=("applied",), when=("replication.name", ("causal",)))
 def dependencies_come_first(world):
     applied = getattr(world.node, "applied", None)  # clients have none
     if applied is None:
@@ -159,11 +160,12 @@ def majorities_answer(world):
         return None
     if world.now_ns - fewer_ns < IN_FLIGHT_NS or operation.invoked_ns - fewer_ns < IN_FLIGHT_NS:
         return None  # an answer may have been on its way
-    return Breach(N_("{client} was served, although a majority of the replicas was never up during its request."), client=operation.client)
+    return Breach(N_("{client} was served, although at no point during its request was a majority of the replicas up."), client=operation.client)
 
 
-@always(N_("Isolation: transactions show only the anomalies that their level allows. Serializable allows none, snapshot isolation only "
-           "those caused by reading from a snapshot, and no level allows reading aborted writes."), watch=("operations",), when=("replication.name", ("transactions",)))
+@always(N_("Isolation: transactions show only the anomalies that their isolation level allows. Serializable allows none. Snapshot "
+           "isolation allows only those caused by reading from a snapshot, such as write skew. None of the levels here allows reading "
+           "aborted writes."), watch=("operations",), when=("replication.name", ("transactions",)))
 def isolation_is_kept(world):
     broken = watch(world).broken
     return None if broken is None else broken.breach()
@@ -237,7 +239,7 @@ def read_repaired(world):
     return getattr(world.node, "repairs", 0) > 0
 
 
-@sometimes(N_("A hint reaches its owner."), watch=("given",))
+@sometimes(N_("Hinted handoff delivers a write to its target replica."), watch=("given",))
 def hint_handed_over(world):
     return getattr(world.node, "given", 0) > 0
 
@@ -247,7 +249,7 @@ def mended_by_trees(world):
     return getattr(world.node, "mended", 0) > 0
 
 
-@sometimes(N_("A key has siblings."), watch=("store",))
+@sometimes(N_("A key has siblings (concurrent versions)."), watch=("store",))
 def siblings_seen(world):
     return any(len(getattr(state, "values", ())) > 1 for state in world.node.__dict__.get("store", {}).values() if hasattr(state, "seen"))
 
@@ -258,13 +260,13 @@ def update_lost(world):
     return watch(world).counts["lost_update"] > 0
 
 
-@sometimes(N_("Write skew: transactions each read data that another overwrites, so no serial order exists."), watch=("operations",),
+@sometimes(N_("Write skew: each transaction reads data that another one overwrites, so no serial order exists."), watch=("operations",),
            when=("replication.name", ("transactions",)))
 def writes_skewed(world):
     return watch(world).counts["write_skew"] > 0
 
 
-@sometimes(N_("A client finds both doctors off call."), watch=("operations",), when=("replication.name", ("transactions",)))
+@sometimes(N_("A client sees that neither doctor is on call."), watch=("operations",), when=("replication.name", ("transactions",)))
 def nobody_on_call(world):
     operation = world.operation
     if world.options.replication.workload != "on_call" or operation.outcome != "ok":

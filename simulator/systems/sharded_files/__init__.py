@@ -61,10 +61,10 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     renamed=designs.renamed,
     performs=designs.performs(),
     disturbed=designs.disturbed,
-    unjudged=N_("Clients see files and their sizes, not key-value pairs. Invariants are checked during the run; consistency models do "
-                "not apply."),
-    refuses={"restart_wiped": N_("Disk loss is not supported: a NameNode would lose all files, and a DataNode with a new disk is a new "
-                                 "node. Remove the DataNode and add another.")},
+    unjudged=N_("Clients see files and their sizes, not key-value pairs, so the consistency models do not apply. Invariants are checked "
+                "during the run instead."),
+    refuses={"restart_wiped": N_("Disk loss is not supported: a NameNode would lose the metadata of all files, and a DataNode with a "
+                                 "new disk counts as a new node. Remove the DataNode and add another.")},
     check_nodes=False,
 )
 def cast(config: Config) -> dict:

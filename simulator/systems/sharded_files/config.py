@@ -78,7 +78,7 @@ class Config(ActorConfig, title=N_("Distributed file system")):
         "Applies to file contents, in each direction. Control messages use no bandwidth."), source=N_("1 Gbit/s Ethernet"))
     disk_mb_s: float = quantity(100.0, N_("Disk bandwidth per node"), "MB/s", ge=0.001, le=1_000_000)
     faulty: Literal["none", *mapped("twins")] = quantity(
-        "none", N_("Planted bug"), about=N_("Disables one rule. Each bug applies only to certain designs."))
+        "none", N_("Planted bug"), about=N_("Disables one of the protocol's rules. Each planted bug applies only to certain designs."))
 
     @model_validator(mode="after")
     def _options_go_together(self):

@@ -61,7 +61,8 @@ def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
 
 @actors(
     title=N_("Two-phase commit"),
-    summary=N_("A distributed transaction commits on all nodes or on none (2PC). An in-doubt transaction keeps its locks."),
+    summary=N_("With 2PC, a distributed transaction commits on all nodes or on none. A participant that has voted yes holds its locks "
+               "until it learns the decision."),
     config=Config,
     actions=ACTIONS,
     estimate=estimate,
@@ -86,7 +87,7 @@ def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
     left_out=(
         N_("The data itself: only locks and transaction outcomes are modelled."),
         N_("Hierarchical commit: here every participant reports directly to the coordinator."),
-        N_("A coordinator that is also a participant, which would save messages and a write."),
+        N_("A coordinator that also acts as a participant, which would save some messages and one log write."),
         N_("Deadlock detection: here deadlocks are either prevented or inferred from a timeout."),
         N_("The read-only optimisation in three-phase commit and Paxos Commit: here every participant receives the decision."),
         N_("Garbage collection in Paxos Commit: acceptors keep the votes of a transaction that another coordinator took over."),

@@ -9,8 +9,8 @@ from simulator.parts.options import CHOSEN, ActorConfig, NemesisOptions, Option,
 
 R_STAR = "C. Mohan, B. Lindsay, R. Obermarck, Transaction management in the R* distributed database management system, ACM TODS 11(4), 1986"
 ORACLE = N_("Oracle Database, DISTRIBUTED_LOCK_TIMEOUT: 60 s")
-TPC_C = N_("TPC-C: 10 % of orders touch more than one warehouse; here every transaction is distributed, since that is the case being "
-           "studied")
+TPC_C = N_("In TPC-C, 10 % of orders involve more than one warehouse; here every transaction is distributed, because distributed commit "
+           "is what is being studied")
 
 TWINS = {
     "vote_is_not_forced": N_("A participant votes yes before logging its vote."),
@@ -30,8 +30,8 @@ class TwoPhase(Option, title=N_("Two-phase commit")):
     name: Literal["two_phase"] = "two_phase"
     presume: Literal["nothing", "abort", "commit"] = quantity(
         "abort", N_("Presumed outcome"), source=R_STAR, labels={"nothing": N_("Nothing"), "abort": N_("Abort"), "commit": N_("Commit")},
-        about=N_("The coordinator's reply when it has no record of a transaction. This saves messages and forced writes for "
-                 "transactions with that outcome."))
+        about=N_("The outcome that the coordinator reports when it has no record of a transaction. Transactions with the presumed "
+                 "outcome need fewer messages and forced log writes."))
     cooperative: bool = quantity(
         True, N_("Cooperative termination"), source="P. Bernstein, V. Hadzilacos, N. Goodman, Concurrency Control and Recovery, 1987, 7.4",
         about=N_("An in-doubt participant also queries the other participants, in case one of them knows the decision."))
@@ -48,12 +48,13 @@ class ThreePhase(Option, title=N_("Three-phase commit")):
 
 
 class PaxosCommit(Option, title=N_("Paxos Commit")):
-    __doc__ = N_("Every vote is a Paxos instance on 2F + 1 acceptors, and any coordinator can finish another's transaction.")
+    __doc__ = N_("Each participant's vote is decided by its own Paxos instance on 2F + 1 acceptors, so any coordinator can finish a "
+                 "transaction that another coordinator started.")
 
     name: Literal["paxos_commit"] = "paxos_commit"
     faults: int = quantity(1, N_("Acceptor crashes tolerated"), ge=0, le=3, source="J. Gray, L. Lamport, Consensus on transaction commit, "
                                  "ACM TODS 31(1), 2006",
-                           about=N_("F: there are 2F + 1 acceptors."))
+                           about=N_("Tolerating F crashes requires 2F + 1 acceptors."))
 
 
 class OpenClients(Option, title=N_("Open loop")):
@@ -92,24 +93,24 @@ class Config(ActorConfig, title=N_("Atomic commit")):
 
     protocol: Committing = quantity(TwoPhase(), N_("Protocol"), about=N_("How the participants reach a common decision."))
     coordinators: int = quantity(2, N_("Coordinators"), ge=1, le=8, about=N_(
-        "A closed-loop client always uses the same coordinator; open-loop arrivals are spread round-robin. With Paxos Commit, a "
-        "coordinator can finish another's transaction."))
+        "A closed-loop client always uses the same coordinator; open-loop transactions are assigned to coordinators in round-robin "
+        "order. With Paxos Commit, a coordinator can finish a transaction that another one started."))
     participants: int = quantity(4, N_("Participants"), ge=1, le=50)
     clients: Clients = quantity(ClosedClients(), N_("Clients"), about=N_("How transactions arrive."))
     transactions: int | None = quantity(None, N_("Transactions per client"), ge=1, le=1_000_000_000, about=N_("Empty: unlimited."))
     participants_per_transaction: int = quantity(
         3, N_("Participants per transaction"), ge=1, le=50, source=TPC_C, about=N_(
-            "Chosen at random for each transaction; if there are fewer participants, all are used."))
+            "Each transaction picks this many participants at random, or all of them if there are not enough."))
     keys: int = quantity(8, N_("Keys per participant"), ge=1, le=100_000, about=N_("Fewer keys mean more lock contention."))
     keys_per_participant: int = quantity(1, N_("Keys per transaction on each participant"), ge=1, le=100)
     read_share: float = quantity(0.0, N_("Read-only fraction"), ge=0, le=1, about=N_(
         "Fraction of a transaction's participants that are read-only."))
-    no_share: float = quantity(0.0, N_("No-vote fraction"), ge=0, le=1, about=N_(
+    no_share: float = quantity(0.0, N_("Fraction voting no"), ge=0, le=1, about=N_(
         "Fraction of a transaction's participants that fail to prepare and vote no."))
     locking: Literal["ordered", "timeout"] = quantity(
         "ordered", N_("Deadlock handling"), labels={"ordered": N_("Lock ordering"), "timeout": N_("Timeout-based abort")},
-        about=N_("Lock ordering: every transaction visits its participants sequentially, in the same order. Timeout-based abort: it "
-                 "visits them in parallel and aborts if it waits too long for a lock."))
+        about=N_("Lock ordering: all transactions acquire their locks one participant at a time, in the same order. Timeout-based "
+                 "abort: a transaction requests locks on all its participants in parallel and aborts if it waits too long for one."))
     lock_timeout_ms: float = quantity(60_000.0, N_("Lock wait timeout"), "ms", ge=0.001, le=86_400_000, source=ORACLE)
     work_timeout_ms: float = quantity(60_000.0, N_("Execution timeout"), "ms", ge=0.001, le=86_400_000,
                                       about=N_("The coordinator aborts a transaction that has not acquired all its locks within this "
@@ -118,7 +119,7 @@ class Config(ActorConfig, title=N_("Atomic commit")):
                                       about=N_("A participant that has not received Prepare within this time checks with the "
                                                "coordinator. If there is no response, it releases its locks."))
     vote_timeout_ms: float = quantity(1000.0, N_("Vote timeout"), "ms", ge=0.001, le=86_400_000, about=N_(
-        "The coordinator aborts the transaction after this time."))
+        "The coordinator aborts the transaction if it has not received all votes within this time."))
     doubt_timeout_ms: float = quantity(1000.0, N_("In-doubt timeout"), "ms", ge=0.001, le=86_400_000,
                                        about=N_("A participant that has voted yes and received no decision within this time starts "
                                                 "polling for it."))
@@ -126,7 +127,8 @@ class Config(ActorConfig, title=N_("Atomic commit")):
                                 about=N_("A coordinator resends work requests until they complete, and its decision until it has all "
                                          "required acknowledgements."))
     client_timeout_ms: float = quantity(30_000.0, N_("Transaction timeout (client)"), "ms", ge=0.001, le=86_400_000,
-                                        about=N_("After this time the client moves on, with the transaction's outcome unknown."))
+                                        about=N_("After this time the client stops waiting and treats the transaction's outcome as "
+                                                 "unknown."))
     crashes: Chance = Field(Chance(), title=N_("Random crashes"), json_schema_extra={"unit": "", "source": CHOSEN},
                             description=N_("How often a coordinator crashes at each of the four crash points, and how long it stays down."))
     nemesis: NemesisOptions = Field(NemesisOptions(spare="nobody"), title=N_("Nemesis"), json_schema_extra={"unit": "", "source": CHOSEN},

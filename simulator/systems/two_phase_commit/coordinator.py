@@ -58,7 +58,7 @@ class Coordinator(Master):
 
     def on_vote_timeout(self, txn):
         """A vote is missing. Until the decision is logged the coordinator may abort whenever it likes."""
-        self.note(N_("{txn} is aborted: no vote from {missing}"), txn=txn, missing=", ".join(self.open[txn].waits_for))
+        self.note(N_("{txn} is aborted: no vote was received from {missing}"), txn=txn, missing=", ".join(self.open[txn].waits_for))
         self.decide(txn, "abort")
 
     def all_voted(self, txn):
@@ -135,7 +135,7 @@ class Coordinator(Master):
         t = self.open.get(m.txn)
         if t is None:
             presumed = self.presumption()
-            self.note(N_("no record of {txn}: {presumed} is presumed"), txn=m.txn, presumed=presumed)
+            self.note(N_("no record of {txn}; presumed outcome: {presumed}"), txn=m.txn, presumed=presumed)
             self.send(src, SAYS[presumed](m.txn))
         elif t.state in ("committing", "aborting"):
             self.send(src, Commit(m.txn) if t.state == "committing" else Abort(m.txn))

@@ -50,7 +50,7 @@ class Ping(NamedTuple):
 
 
 class Pong(NamedTuple):
-    """known: the transaction is still active. Otherwise no Prepare will be sent."""
+    """known: whether the transaction is still active. If it is not, the coordinator will not send Prepare."""
 
     txn: str
     known: bool
@@ -74,8 +74,8 @@ class Prepare(NamedTuple):
 
 
 class Vote(NamedTuple):
-    """yes: prepared to commit or abort, as the coordinator decides. no: already aborted. read: read-only, so it does not need the
-    decision."""
+    """A participant's vote. yes: it is prepared to commit or abort, as the coordinator decides. no: it has already aborted. read: it
+    made no changes, so it does not need the decision."""
 
     txn: str
     vote: str
@@ -94,7 +94,7 @@ class Abort(NamedTuple):
 
 
 class Ack(NamedTuple):
-    """The participant has logged the decision and will not query it again."""
+    """The participant has logged the decision and will not request it again."""
 
     txn: str
 
@@ -142,7 +142,8 @@ class StateRequest(NamedTuple):
 
 
 class StateReply(NamedTuple):
-    """A node's state: commit, abort, precommitted, waiting, or nothing. recovered: it has crashed in the meantime."""
+    """A node's state: commit, abort, precommitted, waiting, or nothing (no record of the transaction). recovered: whether the node has
+    crashed and restarted in the meantime."""
 
     txn: str
     state: str

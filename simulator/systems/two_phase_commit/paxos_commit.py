@@ -136,7 +136,7 @@ class Leader(Coordinator):
         """A participant in doubt: tell it, or find out in the stead of the coordinator that began."""
         t = self.open.get(m.txn)
         if t is None:
-            self.note(N_("{txn} is taken over"), txn=m.txn)
+            self.note(N_("a new leader takes over {txn}"), txn=m.txn)
             self._taken_over |= {m.txn}
             self.open = {**self.open, m.txn: Open("voting", self.clock(), branches=m.branches)}
             self.begin_ballot(m.txn, 0)

@@ -10,7 +10,7 @@ ENDS = ("commit", "abort")
 MEMORY = ("in_doubt", "decided", "heard", "told")
 
 
-@always(N_("Durable votes: a vote is on the participant's disk before it is received."), watch=MEMORY)
+@always(N_("Durable votes: a participant's yes vote is on disk before any other node receives it."), watch=MEMORY)
 def vote_before_message(world):
     """The log is written before the message is sent, so that a crash takes back nothing that was said.
 
@@ -83,7 +83,7 @@ def all_voted_yes(world):
     return None
 
 
-@always(N_("Durable decisions: a commit is on the deciding node's disk before it is announced."), watch=("decided",))
+@always(N_("Durable decisions: a commit decision is on the deciding node's disk before it is announced."), watch=("decided",))
 def decision_before_message(world):
     """The coordinator's commit record; with Paxos commit the votes on the disks of a majority of acceptors."""
     ended = remember(world)

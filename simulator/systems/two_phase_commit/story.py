@@ -28,7 +28,7 @@ STORY: dict[str, tuple[Line, ...]] = {
     "precommit": (N_("{node} times out and commits."),),
     "ask": (N_("{node} requests the state of all other nodes."),),
     "gather": (N_("{node} evaluates the other nodes' responses."),),
-    "lead": (N_("{node} takes over and drives the commit."),),
+    "lead": (N_("{node} takes over as the transaction's coordinator."),),
     "Begin": (N_("{node} starts transaction {entry} for {src}."),),
     "Work": (({"locks": ANY}, N_("{node} acquires the locks for {txn}.")), N_("{txn} requests locks on {node}.")),
     "Worked": (({"state": "voting"}, N_("All participants in {txn} hold their locks, so {node} sends Prepare.")),

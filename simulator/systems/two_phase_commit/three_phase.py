@@ -174,10 +174,10 @@ class StagedParticipant(Participant):
         """TR3: if nobody knows that all have voted yes, abort. TR4: otherwise let all know it, and commit after that."""
         others = [participant for participant, _number in self.branches[txn].among if participant != self.id]
         if all(state != "precommitted" for _node, state, _recovered in able):
-            self.note(N_("reachable nodes: {count}; none knows a decision, so {txn} is aborted"), count=len(able), txn=txn)
+            self.note(N_("{txn} is aborted because no reachable node knows a decision (reachable nodes: {count})"), count=len(able), txn=txn)
             self.broadcast(SAYS["abort"](txn), others)
             return self.learn(txn, "abort", self.id)
-        self.note(N_("reachable nodes: {count}; one is pre-committed, so {txn} is committed"), count=len(able), txn=txn)
+        self.note(N_("{txn} is committed because a reachable node has pre-committed it (reachable nodes: {count})"), count=len(able), txn=txn)
         self.update(txn, state="precommitted")
         self.broadcast(PreCommit(txn), others)
         self.leads = (*self.leads, txn)

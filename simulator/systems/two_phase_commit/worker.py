@@ -135,7 +135,7 @@ class Worker(Logging):
 
     def let_go(self, txn):
         """It has promised nothing, so it may abort by itself."""
-        self.note(N_("{txn} received no Prepare and is aborted locally"), txn=txn)
+        self.note(N_("{txn} is aborted locally because no Prepare arrived"), txn=txn)
         self.finish(txn, "abort", self.id)
 
     # The end of a branch

@@ -13,8 +13,8 @@ from simulator.web.accounts.models import Identity
 
 Claims = Mapping[str, object]
 NOT_INVITED = N_("Your organisation signed you in, but you have no account on this site. Ask its administrator to add your e-mail address.")
-NOT_VERIFIED = N_("Your organisation did not verify your e-mail address, so this site cannot find your account. Contact the site "
-                  "administrator.")
+NOT_VERIFIED = N_("Your identity provider has not verified your e-mail address, so this site cannot match it to an account. Contact the "
+                  "site administrator.")
 
 log = logging.getLogger(__name__)
 

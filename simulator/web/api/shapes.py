@@ -98,7 +98,7 @@ class Kept(s.Serializer):
     """The editable fields of a run or a comparison."""
 
     visibility = s.ChoiceField(choices=VISIBILITIES, required=False)
-    kept = s.BooleanField(required=False, help_text=N_("Whether it is exempt from automatic deletion."))
+    kept = s.BooleanField(required=False, help_text=N_("Whether this item is exempt from automatic deletion."))
 
     def validate(self, attrs: dict) -> dict:
         """Something must be asked for."""
@@ -110,7 +110,7 @@ class Kept(s.Serializer):
 class NewScenario(s.Serializer):
     """A scenario to save."""
 
-    key = s.SlugField(max_length=100, required=False, help_text=N_("Derived from the title if absent."))
+    key = s.SlugField(max_length=100, required=False, help_text=N_("Derived from the title if omitted."))
     document = Document()
     visibility = s.ChoiceField(choices=VISIBILITIES, default="private")
 
@@ -219,7 +219,7 @@ class RunShape(s.Serializer):
     progress_ns = s.IntegerField()
     compiled = s.FloatField(
         allow_null=True, help_text=N_("Compilation progress from 0 to 1, while the run is waiting for the simulation kernel."))
-    unattended = s.BooleanField(help_text=N_("Whether it is queued while no worker is responding."))
+    unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
     parent = s.UUIDField(allow_null=True)
     branch_at_ns = s.IntegerField(allow_null=True)
     journal = JournalAction(many=True)
@@ -238,7 +238,7 @@ class RunShape(s.Serializer):
     change = ChangeShape(allow_null=True)
     error = s.CharField(allow_null=True)
     visibility = s.ChoiceField(choices=VISIBILITIES)
-    kept = s.BooleanField(help_text=N_("Whether it is exempt from automatic deletion."))
+    kept = s.BooleanField(help_text=N_("Whether this item is exempt from automatic deletion."))
     mine = s.BooleanField()
     can_act = s.BooleanField()
     created = s.CharField()
@@ -288,7 +288,7 @@ class ComparisonShape(s.Serializer):
     parent = s.UUIDField(allow_null=True)
     branch_at_ns = s.IntegerField(allow_null=True)
     visibility = s.ChoiceField(choices=VISIBILITIES)
-    kept = s.BooleanField(help_text=N_("Whether it is exempt from automatic deletion."))
+    kept = s.BooleanField(help_text=N_("Whether this item is exempt from automatic deletion."))
     mine = s.BooleanField()
     can_act = s.BooleanField()
     created = s.CharField()
@@ -304,7 +304,7 @@ class RecordingShape(s.Serializer):
     rows = s.IntegerField()
     span_ns = s.IntegerField()
     demand = s.BooleanField(help_text=N_("Whether the recording includes service demands."))
-    endpoints = s.ListField(child=s.CharField(), help_text=N_("The requested endpoints, most frequent first."))
+    endpoints = s.ListField(child=s.CharField(), help_text=N_("The endpoints that appear in the recording, most frequent first."))
     warnings = s.ListField(child=s.CharField())
     refused_total = s.IntegerField()
     visibility = s.ChoiceField(choices=VISIBILITIES)
@@ -331,8 +331,8 @@ class SystemShape(s.Serializer):
         "The kind of model: a queueing model or a real protocol implementation."))
     messages = s.ListField(child=Free())
     timers = s.ListField(child=s.CharField())
-    properties = s.ListField(child=Free(), help_text=N_("Invariants and coverage checks. `when` is [dotted Config path, values] if the "
-                                                        "property applies only to matching runs, otherwise null."))
+    properties = s.ListField(child=Free(), help_text=N_("Invariants and coverage checks. If a property applies only to certain Config "
+                                                        "values, `when` is [dotted Config path, values]; otherwise it is null."))
     twins = s.ListField(child=Free(), help_text=N_("Planted bugs that the Config can enable."))
     hue = s.ListField(child=s.CharField())
     status = s.ListField(child=s.CharField(), allow_null=True)
@@ -352,7 +352,7 @@ class SystemShape(s.Serializer):
                                                           "consistency models; empty if they are checked."))
     refuses = Free(help_text=N_("Faults that do not apply to this system, each with a reason."))
     nodes = s.ListField(child=Free(), allow_null=True)
-    url = s.CharField(help_text=N_("The fidelity sheet."))
+    url = s.CharField(help_text=N_("The system's model description."))
 
 
 class PreviewShape(s.Serializer):
@@ -364,8 +364,8 @@ class PreviewShape(s.Serializer):
     rows = s.IntegerField()
     span_ns = s.IntegerField()
     warnings = s.ListField(child=s.CharField())
-    send_to = s.CharField(required=False, help_text=N_("The URL to send the file to if it describes an architecture rather than a "
-                                                       "request log."))
+    send_to = s.CharField(required=False, help_text=N_("If the file describes an architecture rather than a request log, the URL to "
+                                                       "upload it to instead."))
 
 
 class Index(s.Serializer):

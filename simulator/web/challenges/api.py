@@ -44,7 +44,7 @@ class Challenges(Played):
         return paged(self, rows, lambda row: presentation.challenge(row, self.who))
 
     @operation(
-        N_("Create a custom challenge. It is rejected unless its solution passes."),
+        N_("Create a custom challenge. The challenge is rejected unless the included solution meets its goals and rules."),
         challenge_shapes.ChallengeShape, 400, 409, 413, 415, status=201, body=challenge_shapes.NewChallenge)
     def post(self, request: Request) -> Response:
         body = checked(challenge_shapes.NewChallenge, request)

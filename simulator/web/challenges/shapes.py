@@ -22,7 +22,7 @@ class ChallengeOption(s.Serializer):
     choices = OptionChoice(many=True)
     least = s.FloatField(allow_null=True)
     most = s.FloatField(allow_null=True)
-    value = s.JSONField(help_text=N_("The challenge's initial value."))
+    value = s.JSONField(help_text=N_("The option's initial value in this challenge."))
 
 
 class MissingRule(s.Serializer):
@@ -56,7 +56,7 @@ class ChallengeShape(s.Serializer):
 class NewChallenge(s.Serializer):
     """A challenge document. Its solution must pass."""
 
-    key = s.SlugField(max_length=80, required=False, help_text=N_("Derived from the title if absent."))
+    key = s.SlugField(max_length=80, required=False, help_text=N_("Derived from the title if omitted."))
     document = Document()
 
 
@@ -69,7 +69,7 @@ class ChallengeDocumentOnly(s.Serializer):
 class Begin(s.Serializer):
     """The player's options for a new run."""
 
-    options = Free(required=False, help_text=N_("Option values, keyed by the paths that the challenge lists."))
+    options = Free(required=False, help_text=N_("Option values, keyed by the option paths listed in the challenge."))
     assignment = s.UUIDField(required=False)
 
 
@@ -128,7 +128,7 @@ class HandInShape(s.Serializer):
     tries = s.IntegerField()
     late = s.BooleanField()
     created = s.CharField()
-    run = s.UUIDField(allow_null=True, help_text=N_("Null if its owner has deleted it."))
+    run = s.UUIDField(allow_null=True, help_text=N_("Null if the run's owner has deleted the run."))
     url = s.CharField(allow_null=True)
     missing = s.ListField(child=s.CharField())
 

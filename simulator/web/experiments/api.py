@@ -31,7 +31,7 @@ class Experiments(Api):
             rows = rows.filter(state=request.query_params["state"])
         return paged(self, rows, lambda row: experiment_presentation.entry(row, self.who))
 
-    @operation(N_("Start an experiment: run a scenario or scenario document with many seeds at every point of the axes."),
+    @operation(N_("Start an experiment: run a scenario or scenario document with many seeds for every combination of axis values."),
                experiment_shapes.ExperimentShape, 400, 413, 415, 422, status=201, body=experiment_shapes.NewExperiment, parameters=[KEY])
     def post(self, request):
         again = attempt(request.headers.get(KEY.name, ""), request.data, self.who)
@@ -55,12 +55,13 @@ class Proposal(Api):
 class OneExperiment(Api):
     """One experiment."""
 
-    @operation(N_("Get the current state of the experiment. With `?since=`, only cells that changed after that stamp are returned."), experiment_shapes.ExperimentShape, 400,
+    @operation(N_("Get the current state of the experiment. Pass the `stamp` of an earlier response as `?since=` to get only the "
+                  "configurations that have changed since then."), experiment_shapes.ExperimentShape, 400,
                parameters=[OpenApiParameter("since", int)])
     def get(self, request, id):
         since = request.query_params.get("since", "")
         if since and not (since.isascii() and since.isdecimal() and len(since) <= DIGITS):
-            raise Mistake("since", N_("since must be an integer stamp returned by the experiment."))
+            raise Mistake("since", N_("since must be an integer: the stamp value from an earlier response for this experiment."))
         return Response(experiment_presentation.experiment(lookup.experiment(id, self.who), self.who, int(since) if since else -1))
 
     @operation(N_("Change its visibility."), experiment_shapes.ExperimentShape, 400, 409, 415, body=shapes.VisibilityOnly,
@@ -88,7 +89,7 @@ class Cancel(Api):
 class OneCell(Api):
     """One cell."""
 
-    @operation(N_("Get one cell with its config, its replications and, if available, its tail latency distribution."), experiment_shapes.ANY_WHOLE_CELL)
+    @operation(N_("Get one configuration with its settings, its replications and, if available, its tail latency distribution."), experiment_shapes.ANY_WHOLE_CELL)
     def get(self, request, id, number):
         return Response(experiment_presentation.cell(cell_of(id, number, self.who), self.who))
 
@@ -96,7 +97,8 @@ class OneCell(Api):
 class RunCell(Api):
     """Open a cell as a run."""
 
-    @operation(N_("Rerun one seed of a cell (by default, the one with the worst result) and open the run at its worst point."), experiment_shapes.RunAtMoment,
+    @operation(N_("Rerun a configuration with one seed (by default, the seed with the worst result) and open the run at its worst "
+                  "moment."), experiment_shapes.RunAtMoment,
                400, 413, 415, status=201, body=experiment_shapes.CellRun)
     def post(self, request, id, number):
         wanted = checked(experiment_shapes.CellRun, request)

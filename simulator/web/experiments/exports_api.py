@@ -90,7 +90,7 @@ def named(answer: HttpResponse, id, name: str, suffix: str) -> HttpResponse:
 class ResultsCSV(Table):
     """One row per cell, as CSV."""
 
-    @operation(N_("One row per cell: each metric with the half-width of its 95 % confidence interval."), OpenApiTypes.STR, media="text/csv")
+    @operation(N_("One row per configuration, giving each metric and the half-width of its 95 % confidence interval."), OpenApiTypes.STR, media="text/csv")
     def get(self, request, id):
         return self.csv(id)
 
@@ -98,7 +98,7 @@ class ResultsCSV(Table):
 class ResultsParquet(Table):
     """One row per cell, as Parquet."""
 
-    @operation(N_("One row per cell, as Apache Parquet."), BINARY, media=PARQUET)
+    @operation(N_("One row per configuration, as Apache Parquet."), BINARY, media=PARQUET)
     def get(self, request, id):
         return self.parquet(id)
 
@@ -116,7 +116,7 @@ class ReplicationsCSV(Table):
         """Before the first seed there is none."""
         return service.like_replications(row)
 
-    @operation(N_("One row per seed of every cell."), OpenApiTypes.STR, media="text/csv")
+    @operation(N_("One row per configuration and seed."), OpenApiTypes.STR, media="text/csv")
     def get(self, request, id):
         return self.csv(id)
 
@@ -124,7 +124,7 @@ class ReplicationsCSV(Table):
 class ReplicationsParquet(ReplicationsCSV):
     """One row per seed, as Parquet."""
 
-    @operation(N_("One row per seed of every cell, as Apache Parquet."), BINARY, media=PARQUET)
+    @operation(N_("One row per configuration and seed, as Apache Parquet."), BINARY, media=PARQUET)
     def get(self, request, id):
         return self.parquet(id)
 

@@ -27,7 +27,8 @@ class DiffShape(s.Serializer):
     half = s.FloatField()
     count = s.IntegerField()
     p = s.FloatField(help_text=N_("From a two-sided paired t-test."))
-    significant = s.BooleanField(help_text=N_("At the 5 % level, with Holm correction across all pairs at this point."))
+    significant = s.BooleanField(help_text=N_("Whether the difference is significant at the 5 % level, with Holm correction across all "
+                                              "pairs at this point."))
     lower = s.ChoiceField(choices=("a", "b"), allow_null=True)
 
 
@@ -59,8 +60,8 @@ class MetricCell(s.Serializer):
     """One configuration of a metric experiment."""
 
     number = s.IntegerField()
-    at = s.ListField(child=s.IntegerField(), help_text=N_("The cell's index on each axis."))
-    stamp = s.IntegerField(help_text=N_("The experiment's stamp when this cell last changed."))
+    at = s.ListField(child=s.IntegerField(), help_text=N_("The configuration's index on each axis."))
+    stamp = s.IntegerField(help_text=N_("The value of the experiment's stamp (its change counter) when this configuration last changed."))
     done = s.IntegerField(help_text=N_("Number of seeds completed."))
     seeds = s.IntegerField(help_text=N_("Number of seeds requested."))
     metrics = s.DictField(child=Estimate(allow_null=True), help_text=N_("Indexed by metric key; null if there is no value."))
@@ -98,18 +99,20 @@ class MetricPair(s.Serializer):
 class RankShape(s.Serializer):
     """The compared values ranked on one metric, best mean first. If neither direction is better, the highest comes first."""
 
-    best = s.ListField(child=s.IntegerField(), help_text=N_("Configurations ranked above the first one that is significantly worse than "
-                                                            "another."))
-    behind = s.ListField(child=s.IntegerField(), help_text=N_("Configurations that are significantly worse than another."))
+    best = s.ListField(child=s.IntegerField(), help_text=N_("The configurations tied for best: all those ranked above the first "
+                                                            "significantly worse configuration."))
+    behind = s.ListField(child=s.IntegerField(), help_text=N_("Configurations that are significantly worse than at least one other "
+                                                              "configuration."))
     undecided = s.ListField(child=s.IntegerField(), help_text=N_("Configurations with a worse mean, but too much variance for the "
                                                                  "difference to be significant."))
-    lacking = s.ListField(child=s.IntegerField(), help_text=N_("Not ranked because some seeds have no value."))
+    lacking = s.ListField(child=s.IntegerField(), help_text=N_("Configurations that are not ranked because some seeds produced no value."))
 
 
 class MetricPoint(s.Serializer):
     """The compared values at one point of the other axes."""
 
-    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("Null on the compared axis."))
+    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_(
+        "The index on each axis; null for the axis whose values are being compared."))
     cells = s.ListField(child=s.IntegerField())
     ranks = s.DictField(child=RankShape())
     pairs = MetricPair(many=True)

@@ -20,9 +20,9 @@ def facts_of(experiment: dict) -> dict:
     product = " × ".join(_number(len(axis["values"])) for axis in axes) or "1"
     seeds = _number(experiment["seeds"])
     lead = (_("Sizing: up to {seeds} seeds per value tested").format(seeds=seeds) if experiment["sizing"]
-            else _("{product} cells, {seeds} seeds and a pilot run each").format(product=product, seeds=seeds)
+            else _("{product} configurations, each with {seeds} seeds and a pilot run").format(product=product, seeds=seeds)
             if experiment["total"] > experiment["cells_total"] * experiment["seeds"]
-            else _("{product} cells, {seeds} seeds each").format(product=product, seeds=seeds))
+            else _("{product} configurations, {seeds} seeds each").format(product=product, seeds=seeds))
     return {
         "lead": lead, "axes": [{"title": axis["title"], "values": _values(axis)} for axis in axes],
         "share": experiment["done"] / max(1, experiment["total"]), "going": experiment["state"] in UNFINISHED,

@@ -73,7 +73,7 @@ def _setting(facts: dict) -> SafeString:
 
 
 def _seeds(facts: dict) -> str:
-    words = _("at most {count} per cell, starting from {first}") if facts["sizing"] else _("{count} per cell, starting from {first}")
+    words = _("at most {count} per configuration, starting from {first}") if facts["sizing"] else _("{count} per configuration, starting from {first}")
     return words.format(count=facts["seeds"], first=facts["first_seed"])
 
 
@@ -155,7 +155,7 @@ def _cells(facts: dict) -> SafeString:
     probes = {probe["cell"]: probe for size in (facts["answer"] or {}).get("sizes", ()) for probe in size["probes"]}
     cells = sorted(facts["cells"], key=lambda cell: (cell["at"], cell["servers"] or 0))
     body = format_html_join("\n", "<tr>{}</tr>", ((_row(facts, cell, probes.get(cell["number"])),) for cell in cells))
-    return format_html('<h2>{}</h2><div class="wide"><table><tr>{}</tr>{}</table></div>', _("All cells"), head, body)
+    return format_html('<h2>{}</h2><div class="wide"><table><tr>{}</tr>{}</table></div>', _("All configurations"), head, body)
 
 
 def _row(facts: dict, cell: dict, probe: dict | None) -> SafeString:
@@ -226,7 +226,7 @@ def _differences(facts: dict, picks: list[tuple]) -> SafeString:
                                                           *(("", title) for title, _pick in picks)))
     body = format_html_join("\n", '<tr><td>{}</td><td class="text">{}</td><td class="text">{}</td>' + "<td>{}</td>" * len(picks) + "</tr>", rows)
     return format_html('<h2>{}</h2><p>{}</p><div class="wide"><table><tr>{}</tr>{}</table></div>', _("Paired differences (same seeds)"),
-                       _("A star marks significant differences."), head, body)
+                       _("An asterisk marks a statistically significant difference."), head, body)
 
 
 def _differs(diff: dict | None) -> SafeString | str:
@@ -284,7 +284,7 @@ def _metric_cells(facts: dict, picks: list[tuple]) -> SafeString:
     rows = ((*(axis["values"][index]["label"] for axis, index in zip(facts["axes"], cell["at"], strict=True)), cell["done"],
              *(_of_some(pick(cell), cell["done"]) for _title, pick in picks), cell["broken"]) for cell in facts["cells"])
     body = format_html_join("\n", "<tr>" + '<td class="text">{}</td>' * len(facts["axes"]) + "<td>{}</td>" * len(titles) + "</tr>", rows)
-    return format_html('<h2>{}</h2><div class="wide"><table><tr>{}</tr>{}</table></div>', _("All cells"), head, body)
+    return format_html('<h2>{}</h2><div class="wide"><table><tr>{}</tr>{}</table></div>', _("All configurations"), head, body)
 
 
 def _of_some(estimate: dict | None, done: int) -> SafeString | str:

@@ -19,7 +19,7 @@ class SizingWanted(s.Serializer):
     """A search for the minimum number of servers that meets an SLO. Omitted fields default to the scenario's SLO."""
 
     servers = s.CharField(max_length=200, default="servers.0.count", help_text=N_(
-        "If this path refers to a load, the sizing searches for the maximum load."))
+        "If this path points to an option that sets the load, the sizing searches for the maximum load instead of a server count."))
     low = s.IntegerField(min_value=1, max_value=100_000, default=1)
     high = s.IntegerField(min_value=1, max_value=100_000, default=64)
     percentile = s.FloatField(required=False, help_text=N_("The fraction of requests that must succeed within the latency threshold, "
@@ -27,7 +27,8 @@ class SizingWanted(s.Serializer):
     below_ms = s.FloatField(required=False, help_text=N_("The latency threshold."))
     failure_share = s.FloatField(required=False, help_text=N_("The maximum error rate, at least 0 and below 1."))
     lost = s.IntegerField(min_value=0, max_value=1000, default=0, help_text=N_("Number of servers that are down for the whole run."))
-    largest = s.BooleanField(required=False, help_text=N_("In responses: whether the sizing searches for a load."))
+    largest = s.BooleanField(required=False, help_text=N_("Response only. True if the sizing searches for the maximum load instead of a "
+                                                          "server count."))
 
 
 class NewExperiment(s.Serializer):
@@ -36,14 +37,14 @@ class NewExperiment(s.Serializer):
     scenario = s.SlugField(max_length=100, required=False)
     document = shapes.Document(required=False)
     kind = s.ChoiceField(choices=("grid", "sizing"), default="grid")
-    config = shapes.Document(required=False, help_text=N_("Overrides of the scenario's config, applied to all cells."))
+    config = shapes.Document(required=False, help_text=N_("Overrides of the scenario's settings, applied to all configurations."))
     duration_s = s.FloatField(required=False, allow_null=True, help_text=N_(
         "Duration of each replication; overrides the scenario's duration."))
     warm_up_s = s.FloatField(required=False, allow_null=True, min_value=0, help_text=N_(
-        "Null: estimated by MSER-5 from a pilot run of each cell."))
+        "If null, the warm-up period is estimated with MSER-5 from a pilot run of each configuration."))
     axes = AxisWanted(many=True, default=list)
     seeds = s.IntegerField(min_value=2, max_value=1000, required=False, help_text=N_(
-        "Default: 10. For a sizing, the maximum per tested value (default: 30)."))
+        "Number of seeds (default: 10). For a sizing, the maximum number of seeds per tested value (default: 30)."))
     first_seed = s.IntegerField(min_value=0, max_value=2**53 - 1, default=1)
     sizing = SizingWanted(required=False, allow_null=True)
     objective = shapes.Document(required=False, allow_null=True, help_text=shapes.OBJECTIVE)
@@ -69,7 +70,8 @@ class Choice(s.Serializer):
 
     value = s.JSONField(allow_null=True)
     label = s.CharField()
-    setting = s.CharField(required=False, help_text=N_("In a grid of metrics: the label, with its option's name where needed."))
+    setting = s.CharField(required=False, help_text=N_("The value's label, with the option's name added where needed. Only for "
+                                                       "parameter sweeps over a system's own metrics."))
 
 
 class PathShape(s.Serializer):
@@ -126,7 +128,8 @@ class ProposalShape(s.Serializer):
 
     kind = s.ChoiceField(choices=("grid", "sizing"))
     axes = AxisWanted(many=True)
-    sizing_axes = AxisWanted(many=True, help_text=N_("Axes with fewer values, because a sizing takes longer."))
+    sizing_axes = AxisWanted(many=True, help_text=N_("The default axes for a sizing. They have fewer values because a sizing takes "
+                                                     "longer than a parameter sweep."))
     pace = PaceShape(allow_null=True, help_text=N_("Estimated speed of experiments on this server."))
     seeds = s.IntegerField()
     first_seed = s.IntegerField()
@@ -159,18 +162,18 @@ class CellShape(s.Serializer):
     """One configuration of a grid, or one server count of a sizing. All numbers are null before the first seed."""
 
     number = s.IntegerField()
-    at = s.ListField(child=s.IntegerField(), help_text=N_("The cell's index on each axis."))
+    at = s.ListField(child=s.IntegerField(), help_text=N_("The configuration's index on each axis."))
     servers = s.IntegerField(allow_null=True, help_text=N_("Sizing only."))
-    stamp = s.IntegerField(help_text=N_("The experiment's stamp when this cell last changed."))
+    stamp = s.IntegerField(help_text=N_("The value of the experiment's stamp (its change counter) when this configuration last changed."))
     done = s.IntegerField(help_text=N_("Number of seeds completed."))
     seeds = s.IntegerField(help_text=N_("Number of seeds requested."))
     stable = s.BooleanField(allow_null=True, help_text=N_("False if queues keep growing in at least two seeds and at least a fifth of "
                                                           "all seeds. No latency is then reported."))
     unstable = s.IntegerField(help_text=N_("Number of seeds in which a queue keeps growing."))
     stability = s.CharField(allow_null=True)
-    served = s.BooleanField(allow_null=True, help_text=N_("True if the cell is stable and enough requests succeeded: 99.9 %, or the "
-                                                          "SLO's target."))
-    service = s.CharField(allow_null=True, help_text=N_("The same verdict as a sentence."))
+    served = s.BooleanField(allow_null=True, help_text=N_("True if the configuration is stable and the success rate is at least 99.9 %, "
+                                                          "or the SLO's target if it sets one."))
+    service = s.CharField(allow_null=True, help_text=N_("The verdict, written out as a sentence."))
     objective = HeldShape(allow_null=True, help_text=N_("Null if there is no SLO."))
     warm_up_s = s.FloatField(allow_null=True)
     latency_ms = Latency(allow_null=True)
@@ -242,9 +245,10 @@ class PairShape(s.Serializer):
 class PointShape(s.Serializer):
     """The compared values at one point of the other axes."""
 
-    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("Null on the compared axis."))
+    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_(
+        "The index on each axis; null for the axis whose values are being compared."))
     cells = s.ListField(child=s.IntegerField())
-    served = s.ListField(child=s.IntegerField(), help_text=N_("The axis values that can sustain the load."))
+    served = s.ListField(child=s.IntegerField(), help_text=N_("The axis values with which the system sustains the load."))
     best = s.IntegerField(allow_null=True, help_text=N_("Among the values that sustain the load, the one whose mean latency is "
                                                         "significantly lower than that of all others."))
     bests = s.DictField(child=s.IntegerField(allow_null=True), help_text=N_("The best value for each latency metric."))
@@ -254,17 +258,17 @@ class PointShape(s.Serializer):
 class LoadShape(s.Serializer):
     """The highest load served at one point of the other axes."""
 
-    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("Null on the load axis."))
+    at = s.ListField(child=s.IntegerField(allow_null=True), help_text=N_("The index on each axis; null for the load axis."))
     axis = s.IntegerField()
     largest_stable = s.FloatField(allow_null=True)
-    open = s.BooleanField(help_text=N_("Stable up to the highest value tested; the true limit may be higher."))
+    open = s.BooleanField(help_text=N_("True if the system is still stable at the highest load tested, so the actual limit may be higher."))
     largest_served = s.FloatField(allow_null=True)
-    served_open = s.BooleanField(help_text=N_("Sustained up to the highest value tested; the true limit may be higher."))
+    served_open = s.BooleanField(help_text=N_("True if even the highest load tested is sustained, so the actual limit may be higher."))
     largest_met = s.FloatField(allow_null=True, required=False, help_text=N_(
         "The highest load that meets the SLO. Present only if an SLO is set."))
     met_open = s.BooleanField(required=False)
-    knee = s.FloatField(allow_null=True, help_text=N_("The sustained load that maximises throughput / mean latency."))
-    knee_open = s.BooleanField(help_text=N_("The highest value tested is still sustained; the true knee may be higher."))
+    knee = s.FloatField(allow_null=True, help_text=N_("The sustained load with the highest ratio of throughput to mean latency."))
+    knee_open = s.BooleanField(help_text=N_("True if even the highest load tested is sustained, so the actual knee may be higher."))
     power = s.ListField(child=s.FloatField(allow_null=True))
 
 
@@ -296,7 +300,7 @@ class AnswerShape(s.Serializer):
     sentence = s.CharField()
     sentences = s.DictField(child=s.CharField(), required=False, help_text=N_(
         "The summary sentence for each latency metric or system metric."))
-    served = s.IntegerField(required=False, help_text=N_("Number of cells in which the load is sustained."))
+    served = s.IntegerField(required=False, help_text=N_("Number of configurations in which the load is sustained."))
     broken = s.IntegerField(required=False, help_text=N_("Replications that violated an invariant."))
     compared = s.IntegerField(allow_null=True, required=False, help_text=N_("The axis whose values are compared."))
     measures = s.ListField(child=s.CharField(), required=False)
@@ -322,7 +326,7 @@ class EntryShape(s.Serializer):
     url = s.CharField()
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     phase = s.ChoiceField(choices=("warm_up", "replications", "probes"), allow_null=True)
-    unattended = s.BooleanField(help_text=N_("Whether it is queued while no worker is responding."))
+    unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
     kind = s.ChoiceField(choices=("grid", "sizing"))
     title = s.CharField()
     system = s.CharField()
@@ -342,7 +346,8 @@ class EntryShape(s.Serializer):
     events = s.IntegerField()
     requests = s.IntegerField()
     seconds = s.FloatField(allow_null=True, help_text=N_("Elapsed time."))
-    stamp = s.IntegerField(help_text=N_("Increases with every change. Pass it back as `since`."))
+    stamp = s.IntegerField(help_text=N_("A counter that increases whenever the experiment changes. Pass it as `since` in your next "
+                                        "request to get only the changes."))
     remaining_s = s.FloatField(allow_null=True, required=False, help_text=N_("Estimated time remaining while the experiment is running."))
     error = s.CharField(allow_null=True)
     visibility = s.ChoiceField(choices=shapes.VISIBILITIES)

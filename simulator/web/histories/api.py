@@ -65,7 +65,7 @@ class Verdicts(Api):
         """The run is computed again."""
         return [*super().get_throttles(), Heavy()]
 
-    @operation(N_("The verdict of each consistency model on a run's client history."), history_shapes.VerdictsShape, 409, 413)
+    @operation(N_("Checks a run's client history and returns a verdict for each consistency model."), history_shapes.VerdictsShape, 409, 413)
     def get(self, request, id):
         return Response(told(service.verdicts(lookup.run(id, self.who))))
 

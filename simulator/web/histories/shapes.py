@@ -9,8 +9,8 @@ MODELS = ("linearizable", "sequential", "causal", "read_your_writes", "monotonic
 LEVELS = ("strict-serializable", "serializable", "snapshot-isolation", "repeatable-read", "read-committed", "read-uncommitted")
 PROMISES = ("exactly_once", "at_least_once", "at_most_once", "in_order", "one_log")
 OBJECTS = ("register", "text", "lock", "set", "counter", "queue", "unordered-queue", "log")
-INITIAL = N_("The initial value. Defaults to null, unless exactly one other value fits the history.")
-OBJECT = N_("The data type that the operations act on; inferred from their names if omitted.")
+INITIAL = N_("The initial value. If omitted, it is null, unless the history is consistent with exactly one other initial value.")
+OBJECT = N_("The data type that the operations act on. If omitted, it is inferred from the operation names.")
 
 
 class NewJudgement(s.Serializer):
@@ -53,10 +53,10 @@ class VerdictShape(s.Serializer):
     steps = s.IntegerField(help_text=N_("How many steps the check took."))
     variants = VariantsShape(required=False)
     sources = s.ListField(child=s.IntegerField(), required=False, help_text=N_(
-        "Operations that are in the counterexample only because they wrote values that its other operations read."))
-    stuck = s.IntegerField(required=False, help_text=N_("The operation whose result no order can explain."))
+        "Operations included in the counterexample only because they wrote values that other operations in the counterexample read."))
+    stuck = s.IntegerField(required=False, help_text=N_("The operation whose result cannot be explained by any order of the operations."))
     anomaly = s.CharField(required=False, help_text=N_("For transactions and logs: the name of the anomaly that violates this model."))
-    count = s.IntegerField(required=False, help_text=N_("For logs: the number of occurrences."))
+    count = s.IntegerField(required=False, help_text=N_("For log histories: how many times the anomaly occurs."))
     unseen = s.IntegerField(required=False, help_text=N_("For logs: the number of committed records that were never read but are not "
                                                          "known to be lost."))
 
@@ -64,11 +64,13 @@ class VerdictShape(s.Serializer):
 class AnomaliesShape(s.Serializer):
     """Operation IDs by type of anomaly."""
 
-    stale = s.ListField(child=s.IntegerField(), help_text=N_("Reads that returned a value overwritten before they began."))
+    stale = s.ListField(child=s.IntegerField(), help_text=N_("Stale reads: reads that returned a value that had been overwritten before "
+                                                             "the read began."))
     lost = s.ListField(child=s.IntegerField(), help_text=N_("Writes that were acknowledged but permanently lost."))
-    duplicated = s.ListField(child=s.IntegerField(), help_text=N_("Writes whose value reappeared, and persisted, after a newer value "
-                                                                  "had been read."))
-    unseen = s.ListField(child=s.IntegerField(), required=False, help_text=N_("For logs: the operations that sent an unseen record."))
+    duplicated = s.ListField(child=s.IntegerField(), help_text=N_("Duplicated writes: writes whose value came back permanently after a "
+                                                                  "newer value had been read."))
+    unseen = s.ListField(child=s.IntegerField(), required=False, help_text=N_(
+        "For log histories: the operations that sent a record that was committed but never read."))
 
 
 class IsolationStep(s.Serializer):
@@ -79,8 +81,8 @@ class IsolationStep(s.Serializer):
     kind = s.ChoiceField(choices=("ww", "wr", "rw", "rt"), help_text=N_(
         "The dependency type: write-write (ww), write-read (wr), read-write anti-dependency (rw) or real-time order (rt)."))
     key = s.CharField(allow_null=True)
-    inferred = s.BooleanField(help_text=N_("Whether the order of the two writes is inferred: no read observed it, but the opposite "
-                                           "order is impossible too."))
+    inferred = s.BooleanField(help_text=N_("Whether the order of the two writes is inferred: no read observed this order, but the "
+                                           "reverse order would also cause an anomaly."))
     said = s.CharField(help_text=N_("A one-sentence description of the step."))
 
 
@@ -90,7 +92,8 @@ class IsolationAnomaly(s.Serializer):
     name = s.CharField(help_text=N_("The anomaly's name in Elle, such as G2-item."))
     title = s.CharField()
     said = s.CharField(help_text=N_("A one-sentence description of the anomaly."))
-    count = s.IntegerField(help_text=N_("The number of occurrences; if there are several cycles, the smallest is returned."))
+    count = s.IntegerField(help_text=N_("How many times the anomaly occurs. If it occurs in several cycles, only the smallest cycle is "
+                                        "returned."))
     transactions = s.ListField(child=s.IntegerField(), help_text=N_("IDs of the operations involved."))
     steps = IsolationStep(many=True)
     smallest = s.BooleanField(help_text=N_("Whether this is known to be the smallest cycle of its type."))
@@ -99,7 +102,7 @@ class IsolationAnomaly(s.Serializer):
 class VerdictsShape(s.Serializer):
     """The verdicts for a history, strongest model first."""
 
-    verdict = s.ChoiceField(choices=ANSWERS, help_text=N_("The overall verdict: no if any checked model is violated."))
+    verdict = s.ChoiceField(choices=ANSWERS, help_text=N_("The overall verdict. It is “no” if any checked model is violated."))
     verdicts = VerdictShape(many=True)
     anomalies = AnomaliesShape()
     isolation = IsolationAnomaly(many=True, allow_null=True, help_text=N_(
@@ -135,10 +138,11 @@ class JudgedHistory(VerdictsShape):
     expected = s.ChoiceField(choices=ANSWERS, allow_null=True, help_text=N_("The linearizability verdict recorded in the file itself."))
     object = s.ChoiceField(choices=OBJECTS, help_text=N_("The data type that the operations act on."))
     initial = s.JSONField(allow_null=True, help_text=N_("The initial value."))
-    guessed = s.BooleanField(help_text=N_("Whether the initial value was inferred because no other value fits."))
+    guessed = s.BooleanField(help_text=N_("Whether the initial value was inferred because no other value is consistent with the history."))
     operations = ClientOperation(many=True)
     faults = FaultBand(many=True)
-    timed = s.BooleanField(help_text=N_("Whether the history has real timestamps; if not, entry numbers are used as times."))
+    timed = s.BooleanField(help_text=N_("Whether the history has real timestamps. If it does not, each entry's position in the file is "
+                                        "used as its time."))
 
 
 class JudgedHistories(s.Serializer):

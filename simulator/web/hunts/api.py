@@ -25,7 +25,8 @@ class Hunts(Api):
         return paged(self, rows, lambda row: hunt_presentation.hunt(row, self.who))
 
     @operation(
-        N_("Start a hunt that runs a scenario or a full document with many seeds. The nemesis is enabled automatically."),
+        N_("Start a hunt, which runs a saved scenario or an inline scenario document with many seeds. The nemesis is enabled "
+           "automatically."),
         hunt_shapes.HuntShape, 400, 413, 415, status=201, body=hunt_shapes.NewHunt)
     def post(self, request):
         wanted = checked(hunt_shapes.NewHunt, request)

@@ -55,8 +55,8 @@ def _sentence(hunt: dict) -> str:
         return _("Searching the first seeds.") if hunt["phase"] else _("No seeds were searched.")
     seeds = number_format(done, use_l10n=True, force_grouping=True)
     if not broken:
-        sentence = ngettext("No invariant violated in {seeds} seed.", "No invariant violated in {seeds} seeds.", done).format(seeds=seeds)
-        bound = _("With 95 % confidence, fewer than {share} of all seeds violate an invariant.").format(share=percent(hunt["interval"][1]))
+        sentence = ngettext("No invariant was violated in {seeds} seed.", "No invariant was violated across {seeds} seeds.", done).format(seeds=seeds)
+        bound = _("With 95 % confidence, fewer than {share} of all possible seeds lead to an invariant violation.").format(share=percent(hunt["interval"][1]))
         return f"{sentence} {bound}"
     sentence = ngettext("{count} of {seeds} seeds violated an invariant.", "{count} of {seeds} seeds violated an invariant.", broken)
     return sentence.format(count=number_format(broken, use_l10n=True, force_grouping=True), seeds=seeds)
@@ -73,11 +73,12 @@ def _shrunk(hunt: dict) -> str:
     values = {"after": after, "before": before, "tried": small["tried"]}
     if small["minimal"]:
         sentence = ngettext(
-            "Shrunk to {after} of {before} faults (attempts: {tried}). Without this fault, the invariant holds.",
-            "Shrunk to {after} of {before} faults (attempts: {tried}). If any one of them is removed, the invariant holds.", after)
+            "Fault schedule shrunk to {after} of {before} faults (attempts: {tried}). Without the remaining fault, the invariant holds.",
+            "Fault schedule shrunk to {after} of {before} faults (attempts: {tried}). If any remaining fault is removed, the invariant "
+            "holds.", after)
         return sentence.format(**values)
-    return ngettext("Shrunk to {after} of {before} faults so far (attempts: {tried}).",
-                    "Shrunk to {after} of {before} faults so far (attempts: {tried}).", after).format(**values)
+    return ngettext("Fault schedule shrunk to {after} of {before} faults so far (attempts: {tried}).",
+                    "Fault schedule shrunk to {after} of {before} faults so far (attempts: {tried}).", after).format(**values)
 
 
 def _figure(hunt: dict) -> dict:

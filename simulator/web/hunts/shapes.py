@@ -48,7 +48,7 @@ class ShrunkShape(s.Serializer):
 
     actions = SaidAction(many=True)
     tried = s.IntegerField()
-    minimal = s.BooleanField(help_text=N_("Whether the list is known to be minimal."))
+    minimal = s.BooleanField(help_text=N_("Whether this list of actions is known to be minimal."))
     at_ns = s.IntegerField()
     sentence = s.CharField()
 
@@ -59,7 +59,7 @@ class HuntShape(s.Serializer):
     id = s.UUIDField()
     state = s.ChoiceField(choices=("queued", "running", "done", "cancelled", "failed", "budget"))
     phase = s.ChoiceField(choices=("searching", "shrinking"), allow_null=True)
-    unattended = s.BooleanField(help_text=N_("Whether it is queued while no worker is responding."))
+    unattended = s.BooleanField(help_text=N_("Whether the job is queued and no worker is responding."))
     title = s.CharField()
     system = s.CharField()
     scenario = s.CharField(allow_null=True)
@@ -75,16 +75,18 @@ class HuntShape(s.Serializer):
     engine_version = s.CharField()
     events = s.IntegerField()
     violations = s.IntegerField(help_text=N_("Seeds that violated an invariant."))
-    rate = s.FloatField(allow_null=True, help_text=N_("Violations per seed searched; null until the first seed has finished."))
-    interval = s.ListField(child=s.FloatField(), min_length=2, max_length=2, help_text=N_("The 95 % Wilson confidence interval for the rate."))
-    properties = s.DictField(child=s.IntegerField(), help_text=N_("Number of violating seeds per invariant."))
+    rate = s.FloatField(allow_null=True, help_text=N_("The fraction of searched seeds that violate an invariant; null until the first "
+                                                      "seed has finished."))
+    interval = s.ListField(child=s.FloatField(), min_length=2, max_length=2, help_text=N_(
+        "The 95 % Wilson confidence interval for the violation rate."))
+    properties = s.DictField(child=s.IntegerField(), help_text=N_("For each invariant, the number of seeds that violate it."))
     reached = s.DictField(child=s.IntegerField(), help_text=N_("Number of seeds that reached each coverage check (`sometimes` property)."))
     first = s.DictField(child=FindingShape(), help_text=N_("The earliest violation of each invariant."))
     earliest = FindingShape(many=True)
     worst = WorstShape(allow_null=True)
-    worst_run = s.CharField(allow_null=True, help_text=N_("URL of the failing seed's run, at the time of the violation."))
+    worst_run = s.CharField(allow_null=True, help_text=N_("URL of the run with the failing seed, opened at the time of the violation."))
     shrunk = ShrunkShape(allow_null=True)
-    run = s.CharField(allow_null=True, help_text=N_("URL of the minimal schedule's run, at the time of the violation."))
+    run = s.CharField(allow_null=True, help_text=N_("URL of the run with the minimal fault schedule, opened at the time of the violation."))
     error = s.CharField(allow_null=True)
     visibility = s.ChoiceField(choices=shapes.VISIBILITIES)
     mine = s.BooleanField()
@@ -112,6 +114,7 @@ class WhyShape(s.Serializer):
     lamport = s.IntegerField()
     vector = s.DictField(child=s.IntegerField())
     slice = Reason(many=True)
-    broken_rule = Reason(allow_null=True, help_text=N_("For an invariant violation: where the rule omitted by the planted bug was broken."))
-    engine_version = s.CharField(help_text=N_("The current engine version, which produces the explanation. A run from an older engine "
-                                              "is explained only if both engines agree."))
+    broken_rule = Reason(allow_null=True, help_text=N_("For an invariant violation: the step at which the planted bug caused a protocol "
+                                                       "rule to be broken."))
+    engine_version = s.CharField(help_text=N_("The current engine version, which produces the explanation. A run computed by an older "
+                                              "version can be explained only if both versions give the same result."))

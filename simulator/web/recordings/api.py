@@ -57,7 +57,7 @@ class Preview(Upload):
     """A preview of an uploaded file."""
 
     @operation(
-        N_("Preview the file as a recording, using this mapping or the best-fitting one."),
+        N_("Preview the recording that a file would produce, using the given column mapping or an auto-detected one."),
         shapes.PreviewShape, 400, 413, 415, body=shapes.PreviewRecording)
     def post(self, request):
         access.needs_create(self.who)

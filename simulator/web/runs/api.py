@@ -53,7 +53,7 @@ class Import(Api):
         return [*super().get_throttles(), Heavy()]
 
     @operation(
-        N_("Start a run from the output of /api/runs/<id>/document.json. It produces the same digest."),
+        N_("Start a run from the output of /api/runs/<id>/document.json. The new run has the same digest as the original."),
         shapes.RunShape, 400, 413, 415, status=201, body=OpenApiTypes.OBJECT)
     def post(self, request):
         access.needs_create(self.who)
@@ -95,7 +95,7 @@ class Branch(Api):
     """What-if."""
 
     @operation(
-        N_("Create a branch: a new run that is identical up to `at_ns`, where the action is applied."),
+        N_("Create a branch: a new run that is identical to this one until `at_ns`, when the action is applied."),
         shapes.RunShape, 400, 413, 415, status=201, body=shapes.Branching)
     def post(self, request, id):
         run = lookup.run(id, self.who)
@@ -130,7 +130,7 @@ class Anew(Api):
 class Segments(Api):
     """The index of a run's segments."""
 
-    @operation(N_("The segments stored so far, including shared ones, in order."), shapes.SegmentShape(many=True))
+    @operation(N_("The segments stored so far, in order, including those shared with the parent run."), shapes.SegmentShape(many=True))
     def get(self, request, id):
         return Response(shown.segments(lookup.run(id, self.who)))
 
@@ -141,8 +141,8 @@ class OneSegment(Api):
     @operation(
         N_("zlib-compressed msgpack, with columns as typed little-endian binary."),
         BINARY, 400, 413, media="application/octet-stream", parameters=[OpenApiParameter("v", int, description=N_(
-            "The newest format version that the client supports; 1 by default. In version 2, a change to a protocol field may list only "
-            "additions and removals."))])
+            "The newest format version that the client supports; 1 by default. Version 2 can encode a change to a protocol field as a "
+            "delta (additions and removals only)."))])
     def get(self, request, id, number):
         run = lookup.run(id, self.who)
         newest = request.query_params.get("v", "1")

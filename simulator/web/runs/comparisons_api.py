@@ -48,7 +48,7 @@ class OneComparison(Api):
         change(comparison, checked(shapes.Kept, request), self.who, confirmed(request))
         return Response(shown.comparison(lookup.comparison(id, self.who), self.who))
 
-    @operation(N_("Delete the comparison and its runs. Their branches are kept."), None, 409, status=204, parameters=CONFIRM)
+    @operation(N_("Delete the comparison and its runs. Branches created from those runs are kept."), None, 409, status=204, parameters=CONFIRM)
     def delete(self, request, id):
         service.delete(lookup.comparison(id, self.who), self.who, confirmed(request))
         return Response(status=204)
@@ -58,7 +58,8 @@ class Branch(Api):
     """Branches all lanes at once."""
 
     @operation(
-        N_("Branch the comparison: the new runs are identical up to `at_ns`, where the action is applied to all of them."),
+        N_("Branch the comparison: each new run is identical to its parent until `at_ns`, when the action is applied to all of the new "
+           "runs."),
         shapes.ComparisonShape, 400, 413, 415, status=201, body=shapes.Branching)
     def post(self, request, id):
         wanted = checked(shapes.Branching, request)

@@ -75,7 +75,7 @@ def _without_long_parts(text: mmap.mmap) -> tuple[bytes, dict[str, Column | None
 
 def _append(rest: bytearray, text: mmap.mmap, start: int, end: int) -> None:
     if len(rest) + end - start > REST_BYTES:
-        sentence = N_("Excluding recordings and time series, a run document must not exceed {most:,} bytes of UTF-8.")
+        sentence = N_("A run document must not exceed {most:,} bytes (UTF-8), not counting its recordings and time series.")
         raise Mistake("", Phrase(sentence, most=REST_BYTES), status=413)
     rest += text[start:end]
 
@@ -106,4 +106,4 @@ def _restore(document: dict[str, object], parts: dict[str, Column | None]) -> No
             if isinstance(recording.get(name), str) and recording[name] in parts:
                 recording[name] = parts.pop(recording[name])
     if parts:
-        raise Mistake("", N_("Only a run's recordings and time series may contain long lists."))
+        raise Mistake("", N_("A list in the run document is too long. Long lists are allowed only in recordings and time series."))

@@ -150,7 +150,7 @@ def _render(title: str, system: str, content: bytes, blocks: Sequence[bytes]) ->
     return format_html(
         PAGE, language=shown.language(), title=title, nonce=nonce, policy=POLICY.format(nonce=nonce),
         needs=_("This page needs JavaScript."),
-        unread=_("This browser is too old to play this file, or the file is damaged."),
+        unread=_("This file is damaged, or the browser is too old to play it."),
         icon=b64encode(_static("distviz/favicon.svg").encode()).decode(), light=_inline("distviz/style/tokens.css"),
         dark=_inline("distviz/style/tokens_dark.css"), styles=SafeString("\n".join(map(_inline, styles))),
         theme=_inline("distviz/lib/theme.js"), bootstrap=_inline(BOOTSTRAP),

@@ -62,7 +62,7 @@ export function BeatsEditor({ form, system, schedule, lanes }) {
       <h2 id="beats-title">${t("Story")}</h2>
       <button type="button" class="button small push" id=${idOf("beats")} onClick=${add} disabled=${beats.length >= MAX_BEATS}>${icon("plus")}${t("Add a beat")}</button>
     </div>
-    <p class="field-help">${t("Up to five beats, shown in order during playback. Watch the run first to make sure they are accurate.")}</p>
+    <p class="field-help">${t("Up to five beats (story steps), shown in order during playback. Watch the run first to make sure that the beats match what happens.")}</p>
     ${form.errorAt("beats") && html`<p class="field-error" role="alert">${form.errorAt("beats")}</p>`}
     <ol class="beat-rows">${beats.map((beat, index) => html`<li key=${index} class="beat-row" data-path=${`beats.${index}`}>
       <${TimeField} form=${form} path=${`beats.${index}.at_ns`} value=${beat.at_ns} label=${t("Time of beat {number}", { number: index + 1 })} />

@@ -32,7 +32,7 @@ export function CellView({ model, chosen, url, close }) {
   return html`<${CellPanel} model=${model} cell=${cell} close=${close}>
     ${cell.service && html`<p class=${cell.served ? "quiet-text small" : "note warning"}>${[cell.service, cell.stability].filter(Boolean).join(" ")}</p>`}
     ${cell.objective && html`<p class=${cell.objective.met ? "quiet-text small" : "note warning"}>${cell.objective.sentence}</p>`}
-    ${cell.worst && html`<${OpenRun} cell=${cell} url=${url} label=${t("Open this run at its worst point")}
+    ${cell.worst && html`<${OpenRun} cell=${cell} url=${url} label=${t("Open this run at its worst moment")}
       about=${t("seed {seed} at {time}: {count} requests in the system", { seed: cell.worst.seed, time: span(cell.worst.at_ns), count: number(cell.worst.in_system) })} />`}
     ${cell.done > 0 && html`<dl class="figures">${MEASURES.filter((measure) => !(measure.latency && cell.stable === false)).map((measure) => html`<div class="figure" key=${measure.key}>
       <dt>${measure.title()}</dt><dd>${interval(measure, measure.of(cell))}</dd></div>`)}

@@ -20,7 +20,7 @@ export function Files({ experiment, url }) {
   };
   const link = () => new URL(experiment.url, location.href).href;
   const files = [
-    ["results.csv", t("cells (CSV)")], ["results.json", t("cells (JSON)")], ["results.parquet", t("cells (Parquet)")],
+    ["results.csv", t("configurations (CSV)")], ["results.json", t("configurations (JSON)")], ["results.parquet", t("configurations (Parquet)")],
     ["replications.csv", t("seeds (CSV)")], ["replications.parquet", t("seeds (Parquet)")], ["report.html", t("report (HTML)")], ["notebook.py", t("notebook snippet")],
   ];
   const load = async (event) => {

@@ -38,8 +38,8 @@ function Result({ state, urls }) {
     <${Head} experiment=${experiment} url=${url} measure=${measure} put=${(news) => (state.value = merged(state.value, news))} />
     ${experiment.kind === "sizing" && view(Sizes, t("Number of servers"))}
     ${experiment.kind === "grid" && numbers && model.load !== null && (model.studied ? view(MetricLines, measure.title()) : view(Lines, t("Latency vs load")))}
-    ${experiment.kind === "grid" && cells && view(Grid, t("All cells"))}
-    ${chosen !== null && view(model.studied ? MetricCell : CellView, t("Cell details"), { close: () => setChosen(null) })}
+    ${experiment.kind === "grid" && cells && view(Grid, t("All configurations"))}
+    ${chosen !== null && view(model.studied ? MetricCell : CellView, t("Configuration details"), { close: () => setChosen(null) })}
     ${experiment.kind === "grid" && numbers && view(model.studied ? MetricTables : Tables, t("Results"))}
     ${numbers && !model.studied && view(Tails, t("Tail latency"))}
     <${ReadingNote} reading=${experiment.recording} />

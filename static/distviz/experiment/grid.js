@@ -16,7 +16,7 @@ export function Grid({ experiment, model, measure, setMeasure, chosen, choose })
   const cellOf = (row, column) => model.cellAt(row.map((index, axis) => (axis === across ? column : index)));
   const move = (event) => walk(event, focus, rows.length, axes[across].values.length, setFocus);
   return html`<section class="panel" aria-labelledby="grid-title">
-    <div class="experiment-caption"><h2 id="grid-title">${t("All cells")}</h2><div class="row"><${MeasurePick} model=${model} measure=${measure} setMeasure=${setMeasure} label=${t("Colour")} /></div></div>
+    <div class="experiment-caption"><h2 id="grid-title">${t("All configurations")}</h2><div class="row"><${MeasurePick} model=${model} measure=${measure} setMeasure=${setMeasure} label=${t("Colour")} /></div></div>
     <div class="experiment-grid-wrap"><table class=${`experiment-grid ${model.studied ? "studied" : ""}`} role="grid" aria-labelledby="grid-title" onKeyDown=${move}>
       <thead><tr>${axes.length > 1 && html`<th scope="col" class="corner">${axes.filter((axis, index) => index !== across).map(({ title }) => title).join(" · ")}</th>`}
         ${axes[across].values.map((value, column) => html`<th scope="col" key=${column}>${isScale(axes[across]) ? number(value.value, 6) : value.label}</th>`)}</tr></thead>
@@ -29,8 +29,8 @@ export function Grid({ experiment, model, measure, setMeasure, chosen, choose })
     <p class="experiment-key"><span class="experiment-key-title">${axes[across].title}${axes[across].unit ? ` (${unitName(axes[across].unit)})` : ""} →</span>
       ${scale.known && html`<span class="experiment-ramp" aria-hidden="true"></span><span>${measure.say(scale.low)} – ${measure.say(scale.high)}</span>`}
       ${!model.studied && html`<span><span class="experiment-sign unstable" aria-hidden="true"></span>${t("unstable: the queues keep growing, so no latency is reported")}</span>`}
-      <span><span class="experiment-sign unserved" aria-hidden="true"></span>${model.studied ? t("a seed violated an invariant") : t("not sustained: too many requests failed")}</span>
-      ${model.studied && html`<span>${t("* some seeds have no value")}</span>`}
+      <span><span class="experiment-sign unserved" aria-hidden="true"></span>${model.studied ? t("an invariant was violated with at least one seed") : t("not sustained: too many requests failed")}</span>
+      ${model.studied && html`<span>${t("* some seeds produced no value")}</span>`}
       <span><span class="experiment-sign part" aria-hidden="true"></span>${t("some seeds are still running")}</span></p>
   </section>`;
 }

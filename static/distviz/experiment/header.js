@@ -12,7 +12,7 @@ const STATES = {
   queued: ["stopped", () => t("queued")], running: ["", () => t("running")], done: ["ok", () => t("done")],
   cancelled: ["stopped", () => t("cancelled")], failed: ["failed", () => t("failed")], budget: ["unknown", () => t("limit reached")],
 };
-const PHASES = { warm_up: () => t("estimating each cell's warm-up"), replications: () => t("running the seeds"), probes: () => t("testing server counts") };
+const PHASES = { warm_up: () => t("estimating the warm-up period of each configuration"), replications: () => t("running the replications"), probes: () => t("testing server counts") };
 
 /** `measure`: what the chart shows; the sentence is about the same, where it can be. */
 export function Head({ experiment, url, put, measure }) {
@@ -45,8 +45,8 @@ export function Head({ experiment, url, put, measure }) {
 function sentence({ answer, state }, going, measure) {
   const said = answer?.sentences?.[measure?.latency ? `${measure.key}_ms` : measure?.key] ?? answer?.sentence;
   if (said) return said.replace(/(\d) (%|ns|µs|ms|s|min|h)(?![a-z])/g, "$1\u00a0$2");
-  if (going) return t("The result appears once every cell has run with two seeds.");
-  return state === "done" ? "" : t("The experiment ended before every cell had run with two seeds. Partial results are below.");
+  if (going) return t("The result appears once every configuration has run with two seeds.");
+  return state === "done" ? "" : t("The experiment ended before every configuration had run with two seeds. Partial results are below.");
 }
 
 function progress({ done, total, requests, seconds, remaining_s, kind, state }) {

@@ -19,12 +19,12 @@ export function Tails({ experiment, model, place, chosen, url }) {
   const able = chosen !== null && model.byNumber.get(chosen)?.stable && !listed.includes(chosen);
   const put = (list) => setAdded(list.slice(-AT_MOST));
   return html`<section class="panel" aria-labelledby="tail-title">
-    <div class="experiment-caption"><h2 id="tail-title">${t("Tail latency: fraction of slower requests")}</h2>
+    <div class="experiment-caption"><h2 id="tail-title">${t("Tail latency: fraction of requests slower than a given latency")}</h2>
       <div class="row">
-        ${able && html`<button type="button" class="button small" onClick=${() => put([...listed, chosen])}>${icon("plus")}${t("Add the selected cell")}</button>`}
+        ${able && html`<button type="button" class="button small" onClick=${() => put([...listed, chosen])}>${icon("plus")}${t("Add the selected configuration")}</button>`}
         ${added && html`<button type="button" class="button quiet small" onClick=${() => setAdded(null)}>${t("Match the table above")}</button>`}
       </div></div>
-    ${listed.length === 0 ? html`<p class="results-quiet">${t("Select a stable cell to see its tail latency.")}</p>`
+    ${listed.length === 0 ? html`<p class="results-quiet">${t("Select a stable configuration to see its tail latency.")}</p>`
       : html`<${Loaded} key=${listed.join()} numbers=${listed} model=${model} url=${url} remove=${(number) => put(listed.filter((other) => other !== number))} />`}
   </section>`;
 }
@@ -87,7 +87,7 @@ function Plot({ lines, remove }) {
     </svg>`}
   </div>
   <table class="experiment-legend">
-    <thead><tr><th scope="col"><span class="visually-hidden">${t("Cell")}</span></th><th scope="col" class="number at">${at === null ? t("at the pointer") : t("slower than {time}", { time: span(at * 1e6) })}</th><th></th></tr></thead>
+    <thead><tr><th scope="col"><span class="visually-hidden">${t("Configuration")}</span></th><th scope="col" class="number at">${at === null ? t("at the pointer") : t("slower than {time}", { time: span(at * 1e6) })}</th><th></th></tr></thead>
     <tbody>${lines.map((line) => html`<tr key=${line.number}><th scope="row"><span class="experiment-legend-title"><${LineSample} mark=${line.mark} /> ${line.title}</span></th>
       <td class="number at">${at !== null && line.tail ? share(beyond(line.tail, at)) : ""}</td>
       <td>${remove && html`<button type="button" class="button quiet icon small" aria-label=${t("Remove: {title}", { title: line.title })} onClick=${() => remove(line.number)}>${icon("close")}</button>`}</td></tr>`)}</tbody>

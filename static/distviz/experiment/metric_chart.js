@@ -28,7 +28,7 @@ export function MetricLines({ model, measure, setMeasure, chosen, choose, place,
     </div>
     <${Chart} lines=${linesOf(model, place, measure, null, markOf)} log=${false} loaded=${false} title=${title} xTitle=${withUnit(axis.title, axis.unit)} chosen=${chosen} pick=${choose}
       xTick=${xTick} yTick=${yTick} names=${scaled ? null : (room) => (x) => clipped(xTick(x), room)} say=${({ cell }) => cellInterval(measure, model.byNumber.get(cell))} />
-    <p class="field-help">${t("Bands and error bars show 95 % confidence intervals across seeds. A struck-through point is a cell in which a seed violated an invariant. Click a point to open its cell.")}</p>
+    <p class="field-help">${t("Bands and error bars show 95 % confidence intervals across seeds. A struck-through point marks a configuration that violated an invariant with at least one seed. Click a point to see the details of its configuration.")}</p>
   </section>`;
 }
 

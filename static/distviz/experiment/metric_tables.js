@@ -17,7 +17,7 @@ export function MetricTables({ experiment, model, measure, place, setPlace, choo
   return html`<section class="panel experiment-metrics">
     <div class="experiment-caption"><h2 id="numbers-title">${t("Results")}</h2><div class="row"><${PlacePick} model=${model} place=${place} setPlace=${setPlace} which=${others} /></div></div>
     <div class="table-wrap" tabindex="0" role="region" aria-labelledby="numbers-title"><table class="table experiment-table">
-      <thead><tr><th scope="col">${compared === null ? t("Cell") : axes[compared].title}</th>
+      <thead><tr><th scope="col">${compared === null ? t("Configuration") : axes[compared].title}</th>
         ${measures.map(({ key, title, better }) => html`<th scope="col" class="number" key=${key}>${title()} ${BETTER[better] && html`<small>${BETTER[better]()}</small>`}</th>`)}
         <th scope="col" class="number">${t("Seeds with violations")}</th></tr></thead>
       <tbody>${rows.map((row) => html`<${Row} key=${row.index} ...${{ ...row, measures, point, choose, chosen }} />`)}</tbody>

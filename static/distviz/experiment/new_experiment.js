@@ -21,13 +21,13 @@ import { FormState } from "../setup/form_state.js";
 import { formOf } from "../setup/adapters.js";
 
 const SEEDS = {
-  seeds: { type: "integer", title: t("Seeds"), unit: "", minimum: 2, maximum: 1000, default: 10, description: t("How many times each cell is run, each time with different arrivals and service times. More seeds give narrower confidence intervals: four times as many halve the width.") },
-  first_seed: { type: "integer", title: t("First seed"), unit: "", minimum: 0, maximum: 2 ** 53 - 1, default: 1, description: t("All cells use the same seeds, so differences between cells come from the configuration, not from random variation.") },
+  seeds: { type: "integer", title: t("Seeds"), unit: "", minimum: 2, maximum: 1000, default: 10, description: t("How many times each configuration is run, each time with different arrivals and service times. More seeds give narrower confidence intervals: quadrupling the number of seeds roughly halves their width.") },
+  first_seed: { type: "integer", title: t("First seed"), unit: "", minimum: 0, maximum: 2 ** 53 - 1, default: 1, description: t("All configurations use the same seeds (common random numbers), which reduces the effect of random variation on the comparison.") },
 };
-const RUN_SEEDS = { ...SEEDS.seeds, description: t("How many times each cell is run, each time with a different random seed. More seeds give narrower confidence intervals: four times as many halve the width.") };
-const PROBE_SEEDS = { ...SEEDS.seeds, title: t("Maximum seeds"), default: 30, description: t("Seeds are added for each server count until it is clear whether that count is sufficient. A count that is still undecided after this many seeds is treated as insufficient.") };
+const RUN_SEEDS = { ...SEEDS.seeds, description: t("How many times each configuration is run, each time with a different random seed. More seeds give narrower confidence intervals: quadrupling the number of seeds roughly halves their width.") };
+const PROBE_SEEDS = { ...SEEDS.seeds, title: t("Maximum seeds"), default: 30, description: t("Each server count is run with more and more seeds until it is clear whether that number of servers is sufficient. If the result is still inconclusive after this many seeds, the server count is treated as insufficient.") };
 const { duration_s: LENGTH } = FRAME;
-const WARM_UP = { ...FRAME.warm_up_s, default: undefined, empty: t("automatic"), description: t("Requests sent before this time are excluded from the statistics. If empty, the warm-up is estimated for each cell from a pilot run (MSER-5).") };
+const WARM_UP = { ...FRAME.warm_up_s, default: undefined, empty: t("automatic"), description: t("Requests sent before this time are excluded from the statistics. If empty, the warm-up period is estimated for each configuration from a pilot run (MSER-5).") };
 
 const FIND = { servers: () => t("Find the number of servers"), instances: () => t("Find the number of instances"), load: () => t("Find the maximum load") };
 
@@ -130,8 +130,8 @@ function SetUp({ form, system }) {
   const [open, setOpen] = useState(false);
   const changed = !same(form.baseAt("config"), form.get("config"));
   return html`<details class="setup-section" onToggle=${(event) => event.target === event.currentTarget && setOpen(event.target.open)}>
-    <summary>${t("Setup shared by all cells")} ${changed && html`<span class="tag plain">${t("changed")}</span>`}</summary>
-    ${open && html`<div class="setup-sheet-part setup-sheet"><p class="field-help experiment-wide">${t("Defaults come from the scenario. The options varied above are set separately for each cell.")}</p>
+    <summary>${t("Settings shared by all configurations")} ${changed && html`<span class="tag plain">${t("changed")}</span>`}</summary>
+    ${open && html`<div class="setup-sheet-part setup-sheet"><p class="field-help experiment-wide">${t("Defaults come from the scenario. The options varied above are set separately for each configuration.")}</p>
       ${formOf(system).sections(system.schema, form.baseAt("config")).map((section) => html`<${Section} key=${section.title} form=${form} schema=${system.schema} ...${section} />`)}</div>`}
   </details>`;
 }

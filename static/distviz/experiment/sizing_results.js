@@ -22,12 +22,12 @@ export function Sizes({ experiment, model, chosen, choose }) {
   const scale = scaleOf(probes, sizing, width);
   return html`<section class="panel" aria-labelledby="sizes-title">
     <h2 id="sizes-title">${TITLES[soughtBy(sizing)]()}</h2>
-    ${sizes.length === 0 && html`<p class="results-quiet">${t("Testing the first server counts.")}</p>`}
+    ${sizes.length === 0 && html`<p class="results-quiet">${t("Waiting for the first results of the search.")}</p>`}
     <div class="experiment-sizes"><div ref=${box} class="experiment-sizes-measure"></div>
       ${sizes.map((size) => html`<${Size} key=${size.at.join()} ...${{ size, model, sizing, scale, width, chosen, choose }} title=${size.at.map((index, axis) => model.title(axis, index)).join(" · ")} />`)}</div>
     <p class="experiment-key"><span><span class="experiment-sign holds" aria-hidden="true"></span>${t("sufficient")}</span><span><span class="experiment-sign breaks" aria-hidden="true"></span>${t("insufficient")}</span>
-      <span><span class="experiment-sign undecided" aria-hidden="true"></span>${t("undecided after all seeds: treated as insufficient")}</span>
-      <span>${t("Each marker is a tested value, with the 95 % confidence interval of its {percentile}. The dashed line is the {limit} threshold. Unstable values appear at the top edge.", { percentile: percentileName(sizing.percentile), limit: span(sizing.below_ms * 1e6) })}</span></p>
+      <span><span class="experiment-sign undecided" aria-hidden="true"></span>${t("inconclusive after all seeds: treated as insufficient")}</span>
+      <span>${t("Each marker shows the {percentile} latency for one tested value, with its 95 % confidence interval. The dashed line is the {limit} threshold. Values at which the system is unstable appear at the top edge.", { percentile: percentileName(sizing.percentile), limit: span(sizing.below_ms * 1e6) })}</span></p>
     ${sizes.length > 0 && html`<${Probes} sizes=${sizes} model=${model} sizing=${sizing} choose=${choose} />`}
   </section>`;
 }
@@ -91,7 +91,7 @@ function probeWords(probe, sizing) {
 }
 
 function tried(sizing) {
-  return soughtBy(sizing) === "servers" ? t("All server counts tested") : t("All values tested");
+  return soughtBy(sizing) === "servers" ? t("All tested server counts") : t("All tested values");
 }
 
 /** The same as a table. */

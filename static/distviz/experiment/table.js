@@ -31,7 +31,7 @@ export function Tables({ experiment, model, place, setPlace, choose, chosen }) {
         <th scope="col" class="number" title=${t("server-hours per million on-time responses")}>${t("h per million")}</th></tr></thead>
       <tbody>${rows.map((row) => html`<${Row} key=${row.index} ...${{ row, point, choose, chosen }} duration_s=${experiment.duration_ns / 1e9} />`)}</tbody>
     </table></div>
-    <p class="comparison-note">${t("± is the half-width of the 95 % confidence interval across seeds. ★ significantly lower than all other configurations that sustain the load (mean and p99). h per million: server-hours per million on-time responses.")}</p>
+    <p class="comparison-note">${t("± is the half-width of the 95 % confidence interval across seeds. ★ marks a mean or p99 latency that is significantly lower than in all other configurations that sustain the load. “h per million” means server-hours per million on-time responses.")}</p>
     ${point && rows.length > 1 && html`<${Pairs} rows=${rows} point=${point} measures=${Object.values(PAIRED).map(measureOf)} Cells=${Differences}
       first=${point.bests?.p99_ms ?? point.best ?? rows.find(({ cell }) => cell?.served)?.index ?? 0} />`}
   </section>`;

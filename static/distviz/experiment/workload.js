@@ -59,13 +59,13 @@ function sentence({ kind, sizing: asked }, { sizes, seeds, cells, replications, 
   const product = [...sizes, seeds].map((size) => (Number.isInteger(size) ? number(size) : "?")).join(" × ");
   const about = requests === null ? "" : ` ${t("About {requests} requests.", { requests: short(requests) })}`;
   if (kind === "sizing") return `${sizing({ probes: number(probes), count: number(sizes[0]), seeds: number(seeds) }, sizes[0] > 1, soughtBy(asked))}${about}`;
-  return `${t("{product} seeds = {replications} replications in {cells} cells.", { product, replications: number(replications), cells: number(cells) })}${about}`;
+  return `${t("{product} seeds = {replications} replications across {cells} configurations.", { product, replications: number(replications), cells: number(cells) })}${about}`;
 }
 
 function sizing(values, several, sought) {
-  if (sought === "load") return several ? t("For each of {count} configurations, up to {probes} loads with up to {seeds} seeds each.", values) : t("Up to {probes} loads with up to {seeds} seeds each.", values);
-  if (sought === "instances") return several ? t("For each of {count} configurations, up to {probes} instance counts with up to {seeds} seeds each.", values) : t("Up to {probes} instance counts with up to {seeds} seeds each.", values);
-  return several ? t("For each of {count} configurations, up to {probes} server counts with up to {seeds} seeds each.", values) : t("Up to {probes} server counts with up to {seeds} seeds each.", values);
+  if (sought === "load") return several ? t("For each of {count} configurations, the search tests up to {probes} load levels, with up to {seeds} seeds each.", values) : t("The search tests up to {probes} load levels, with up to {seeds} seeds each.", values);
+  if (sought === "instances") return several ? t("For each of {count} configurations, the search tests up to {probes} different numbers of instances, with up to {seeds} seeds each.", values) : t("The search tests up to {probes} different numbers of instances, with up to {seeds} seeds each.", values);
+  return several ? t("For each of {count} configurations, the search tests up to {probes} different numbers of servers, with up to {seeds} seeds each.", values) : t("The search tests up to {probes} different numbers of servers, with up to {seeds} seeds each.", values);
 }
 
 /** How long it will take, as far as one can know. Most numbers of servers are decided at the first look, so a sizing does much less than it may. */
@@ -82,7 +82,7 @@ function roughly(seconds) {
   return `${number(Number(Math.max(1, seconds / size).toPrecision(1)))} ${unit}`;
 }
 
-const NOUNS = { cells: () => t("cells"), replications: () => t("replications"), requests: () => t("requests") };
+const NOUNS = { cells: () => t("configurations"), replications: () => t("replications"), requests: () => t("requests") };
 
 /** The sentence that says what is too much; "" where nothing is. */
 export function overOf(amount, budget) {

@@ -60,7 +60,7 @@ function Judged({ histories, said, say }) {
       <p role="status">${history.isolation ? t("Transactions: {transactions}. Clients: {clients}.", { transactions: number(history.operations.length), clients: number(clients) })
         : t("Operations: {operations}. Clients: {clients}.", { operations: number(history.operations.length), clients: number(clients) })}
         ${!history.timed && ` ${t("The file has no timestamps, so entries are drawn one millisecond apart.")}`}
-        ${history.guessed && ` ${t("The register's initial value is inferred to be {value}: no other value fits.", { value: JSON.stringify(history.initial) })}`}
+        ${history.guessed && ` ${t("The register's initial value is inferred to be {value}, because no other value is consistent with the history.", { value: JSON.stringify(history.initial) })}`}
         ${history.expected && ` ${history.expected === first.verdict ? t("This matches the linearizability verdict recorded in the file.") : t("This differs from the linearizability verdict recorded in the file.")}`}</p>
     </div>
     ${history.isolation ? html`<${Isolation} key=${`isolation-${place}`} history=${history} marked=${desk.state.marked} />`
@@ -102,7 +102,7 @@ function Drop({ choose, file, may, small }) {
       <input class="visually-hidden" type="file" id="file" accept=".edn,.json,.jsonl,.ndjson,.txt,.log,.zip,.gz,.tgz,.tar,.bz2,.xz" onChange=${pick} /></label>
       <button type="button" class="button" onClick=${() => choose(example())}>${t("Show an example")}</button>
       <button type="button" class="button" onClick=${() => choose(transactionExample())}>${t("Show a transaction example")}</button></div>
-    ${!small && html`<p class="quiet-text small">${t("Accepts Jepsen's history.edn, history.txt or jepsen.log, an archive of a Jepsen store directory, the JSON equivalent, a distviz run export, or one event per line. The file is processed on this server and is not stored.")}</p>`}
+    ${!small && html`<p class="quiet-text small">${t("Accepted formats: Jepsen's history.edn, history.txt or jepsen.log; an archive of a Jepsen store directory; a Jepsen history as JSON; a distviz run export; or a file with one event per line. The file is processed on this server and is not stored.")}</p>`}
   </div>`;
 }
 

@@ -31,7 +31,7 @@ function Judged({ desk, state, operations }) {
     const early = isGoing(run);
     return html`<div class="judgement">
       <button type="button" class="button" disabled=${early || task !== null} onClick=${judge}>${t("Check this history")}</button>
-      <span class="quiet-text small">${early ? t("The history can be checked once the run has finished.") : t("Which consistency models does it satisfy, and where does it violate the others?")}</span>
+      <span class="quiet-text small">${early ? t("The history can be checked once the run has finished.") : t("Which consistency models does this history satisfy, and where does it violate the others?")}</span>
       <${Busy} task=${task} />${wrong && html`<p class="note error" role="alert">${wrong}</p>`}
     </div>`;
   }

@@ -47,7 +47,7 @@ function Row({ row, open, toggle }) {
 
 function Anomalies({ anomalies, open, toggle }) {
   const kinds = [
-    ["stale", t("Stale reads"), t("returned a value overwritten before the read began")],
+    ["stale", t("Stale reads"), t("returned a value that had been overwritten before the read began")],
     ["lost", t("Lost writes"), t("acknowledged, but never seen again")],
     ["duplicated", t("Duplicated writes"), t("reappeared after a newer value had been read")],
   ];
@@ -94,22 +94,22 @@ function meaning(model) {
   return {
     linearizable: t("Behaves like a single copy of the data, with operations in real-time order."),
     sequential: t("Behaves like a single copy of the data, with each client's operations in program order."),
-    causal: t("A client that sees a write also sees its dependencies."),
+    causal: t("A client that sees a write also sees all the writes that it causally depends on."),
     read_your_writes: t("Each client sees its own writes."),
     monotonic_reads: t("A client never reads older data than it has already read."),
-    monotonic_writes: t("Each client's writes are seen in order."),
-    writes_follow_reads: t("A write is seen only after the values its writer had read."),
+    monotonic_writes: t("All clients see each client's writes in the order they were issued."),
+    writes_follow_reads: t("A client that sees a write also sees every write that its writer had read beforehand."),
     convergence: t("All clients eventually read the same values."),
     exactly_once: t("Every acknowledged record is read, and none is read twice."),
     at_least_once: t("Every acknowledged record is read."),
     at_most_once: t("No record is read twice."),
     in_order: t("Records are read in the order in which they were sent."),
-    one_log: t("All clients see the same record at each offset, and only committed records."),
+    one_log: t("All clients see the same record at each offset, and they see only committed records."),
     "strict-serializable": t("Equivalent to a serial execution in real-time order."),
     serializable: t("Equivalent to running the transactions one at a time."),
-    "snapshot-isolation": t("Each transaction reads a snapshot; none overwrites a value it has not seen."),
+    "snapshot-isolation": t("Each transaction reads from a consistent snapshot, and no transaction overwrites a write made after its snapshot."),
     "repeatable-read": t("Values that a transaction has read do not change while it runs."),
     "read-committed": t("Only committed values are read."),
-    "read-uncommitted": t("Write dependencies form no cycle."),
+    "read-uncommitted": t("No dirty writes: write dependencies between transactions never form a cycle."),
   }[model];
 }

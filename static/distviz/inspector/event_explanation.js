@@ -27,7 +27,7 @@ function Causes({ desk, why }) {
     ${told?.error && html`<p class="field-error" role="alert">${told.error}</p>`}
     ${told?.slice && html`<ol class="why-slice">${told.slice.map((step) => html`<${Step} key=${`${step.event}/${step.what}`} desk=${desk} step=${step} last=${step.event === told.event} lane=${why.lane ?? 0} />`)}</ol>
       ${told.broken_rule && html`<ol class="why-slice"><${Step} desk=${desk} step=${told.broken_rule} lane=${why.lane ?? 0} /></ol>`}
-      ${told.engine_version && told.engine_version !== run.engine_version && html`<p class="quiet-text small">${t("This run was computed by engine {older}. Engine {version} recomputed it for this explanation, and every event matches.", { older: run.engine_version, version: told.engine_version })}</p>`}
+      ${told.engine_version && told.engine_version !== run.engine_version && html`<p class="quiet-text small">${t("This run was computed with engine version {older}. It was recomputed with version {version} for this explanation, and all events are identical.", { older: run.engine_version, version: told.engine_version })}</p>`}
       <${Clocks} told=${told} />`}
   </section>`;
 }

@@ -60,6 +60,6 @@ function Cause({ desk, store, cause, at_ns, src, lane }) {
   const before = cause === null ? null : findMessage(store, cause, at_ns);
   return html`<p class="inspector-text">${before
       ? html`<button type="button" class="link-button" onClick=${() => desk.select({ message: before.id, t_ns: at_ns, lane })}>${t("{dst} received {kind} from {src}", { kind: before.title, src: before.src ?? t("external"), dst: before.dst })}</button>`
-      : cause === null ? t("Earlier causes are unknown.") : t("Triggered by a timer, startup or action on {node}.", { node: src ?? t("external") })}
+      : cause === null ? t("Earlier causes are unknown.") : t("Triggered on {node} by a timer, node startup or an external action.", { node: src ?? t("external") })}
     ${cause !== null && html` <${AskWhy} desk=${desk} of=${{ event: cause, at_ns, node: src, lane }} />`}</p>`;
 }

@@ -20,7 +20,7 @@ export function LessonStrip({ desk }) {
 function LeaderControls({ desk, state: { lesson, followers, trouble, elsewhere } }) {
   return html`<p><b>${followerCountText(followers)}</b> <span aria-hidden="true">${trouble}</span></p>
     ${elsewhere && html`<button type="button" class="button small" onClick=${() => desk.lesson.take()}>${t("Lead from this window")}</button>`}
-    <button type="button" class="button small lesson-code" title=${t("Show the link")} aria-label=${t("Show the link, code {code}", { code: formatCode(lesson) })} onClick=${() => (desk.dialog.value = "lesson")}>${formatCode(lesson)}</button>
+    <button type="button" class="button small lesson-code" title=${t("Show the link")} aria-label=${t("Show the link (lesson code {code})", { code: formatCode(lesson) })} onClick=${() => (desk.dialog.value = "lesson")}>${formatCode(lesson)}</button>
     <button type="button" class="button small" aria-label=${t("End the lesson")} onClick=${() => desk.lesson.dismiss()}>${t("End")}</button>`;
 }
 

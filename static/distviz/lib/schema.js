@@ -123,8 +123,8 @@ export function problems(raw, root, value, path) {
 
 function problemsOfList(node, root, value, path) {
   const found = value.flatMap((item, index) => problems(node.items, root, item, `${path}.${index}`));
-  if (value.length < (node.minItems ?? 0)) found.push({ path, sentence: t("There must be at least {count}.", { count: node.minItems }) });
-  if (value.length > (node.maxItems ?? Infinity)) found.push({ path, sentence: t("There may be at most {count}.", { count: node.maxItems }) });
+  if (value.length < (node.minItems ?? 0)) found.push({ path, sentence: t("The number of items must be at least {count}.", { count: node.minItems }) });
+  if (value.length > (node.maxItems ?? Infinity)) found.push({ path, sentence: t("The number of items must be at most {count}.", { count: node.maxItems }) });
   return found;
 }
 

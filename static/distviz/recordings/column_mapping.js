@@ -51,7 +51,7 @@ export function MappingForm({ look, file, titles, wrong, busy, preview, keep }) 
       <input class="input" id="mapping-servers" inputmode="numeric" autocomplete="off" placeholder=${t("unknown")} value=${servers} onInput=${(event) => setServers(event.target.value.trim())}
         aria-invalid=${wrong?.field === "servers" ? "true" : undefined} aria-describedby="mapping-servers-help" />
       ${wrong?.field === "servers" && html`<p class="field-error" role="alert">${wrong.message}</p>`}
-      <p class="field-help" id="mapping-servers-help">${t("Used to separate service time from queueing. If a server handles several requests concurrently, count each of its workers.")}</p></div>
+      <p class="field-help" id="mapping-servers-help">${t("Used to separate service time from queueing time. If a server handles several requests concurrently, count each of its workers as one server.")}</p></div>
     <${Columns} ...${shared} />
     <div class="field"><label for="mapping-name">${t("Name")}</label><input class="input" id="mapping-name" maxlength="200" value=${name} onInput=${(event) => setName(event.target.value)} /></div>
     <button type="submit" class="button primary" disabled=${busy || stale}>${t("Import")}</button>
@@ -115,7 +115,7 @@ function names(look, chosen) {
 function example(look, mapping) {
   const text = look.columns.find((column) => column.name === mapping.demand)?.examples[0];
   if (text === undefined || !Number.isFinite(Number(text))) return t("0.001 for milliseconds, 1 for seconds.");
-  return t("{value} means {seconds} s of service time on a server with speed 1.", { value: text, seconds: Number((Number(text) * mapping.demand_factor).toPrecision(6)) });
+  return t("A value of {value} corresponds to {seconds} s of service time on a server with a speed of 1.", { value: text, seconds: Number((Number(text) * mapping.demand_factor).toPrecision(6)) });
 }
 
 function Select({ id, label, value, options, wrong, pick }) {

@@ -84,7 +84,7 @@ function Drop({ choose, file, may, most, small }) {
     <label class="button ${file ? "" : "primary"}">${file ? t("Choose another file") : t("Choose a file")}
       <input class="visually-hidden" type="file" id="file" accept=".csv,.tsv,.txt,.log,.json,.jsonl,.ndjson,.jtl,.xml,.yml,.yaml,.gz" onChange=${pick} /></label>
     ${!small && html`<p class="quiet-text small">${t("Logs from a web server, proxy, load balancer or load test, or CSV or JSON Lines files; plain text or .gz, up to {size}. The file is parsed on this server. Only request timestamps, durations, status codes and paths are stored, never IP addresses.", { size: sized(most) })}</p>
-    <p class="quiet-text small">${t("JSON traces from Jaeger, Zipkin or OpenTelemetry and Compose files are converted into a diagram that you can run and edit.")}</p>`}
+    <p class="quiet-text small">${t("Compose files and JSON traces from Jaeger, Zipkin or OpenTelemetry are converted into a diagram that you can run and edit.")}</p>`}
   </div>`;
 }
 

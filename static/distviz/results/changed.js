@@ -24,7 +24,7 @@ function Lane({ run, title, most }) {
   const shown = rows.length > most + 1 ? rows.slice(0, most) : rows; // one more row takes no more space than the note about it
   return html`${head}<${MeasureTable} rows=${shown} head=${t("from {time} onwards", { time })} before=${t("without action")} after=${t("with action")}
       caption=${t("Impact of the action")} />
-    ${rows.length > shown.length && html`<p class="quiet-text">${t("{count} more under Results.", { count: rows.length - shown.length })}</p>`}
+    ${rows.length > shown.length && html`<p class="quiet-text">${t("See Results for {count} more.", { count: rows.length - shown.length })}</p>`}
     <${Requests} requests=${change.requests ?? []} />
     ${change.disturbed && html`<p>${recovery(change)}</p>`}`;
 }
@@ -48,6 +48,6 @@ function outcomeCell({ ok, fail, latency_ms: latency }) {
 }
 
 function recovery({ recovered_ns: after_ns }) {
-  if (after_ns === null) return t("The system had not recovered by the end of the run: the number of waiting or failing requests is still above the peak of the baseline run (without the action).");
-  return t("Time to recovery: {time}. After that, the number of waiting or failing requests never exceeds the peak of the baseline run (without the action).", { time: span(after_ns) });
+  if (after_ns === null) return t("The system had not recovered by the end of the run: the number of queued or failing requests was still above its peak in the baseline run (the run without the action).");
+  return t("Time to recovery: {time}. After that, the number of queued or failing requests never exceeds its peak in the baseline run (the run without the action).", { time: span(after_ns) });
 }

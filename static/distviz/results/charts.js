@@ -39,7 +39,7 @@ export function Charts({ lanes, cursor, seek: given, kernel, system, readout, fr
 function note(list, { series, version }) {
   if (version.value === 0) return waiting(list[0].run);
   if (series.some((one) => one.sampled)) {
-    return t("Percentiles for busy windows are estimated from a uniform sample of requests; counts are exact.");
+    return t("In time windows with heavy traffic, percentiles are estimated from a uniform sample of the requests. Counts are always exact.");
   }
   return t("Click or drag in a chart to jump to that time.");
 }

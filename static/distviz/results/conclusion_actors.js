@@ -15,7 +15,7 @@ export function verdict(lanes, system) {
   const unserved = lanes.filter(({ summary }) => summary.served === false);
   return sentences(
     ...broken.map((lane) => violation(lane, system)), broken.length > 0 && kept.length > 0 && t("No invariant violated in {lanes}.", { lanes: quoted(kept) }),
-    ...wrong, unserved.length > 0 && t("Load not sustained in {lanes}.", { lanes: quoted(unserved) }), refusals(lanes), answers(lanes), speed(lanes),
+    ...wrong, unserved.length > 0 && t("The system could not sustain the load in {lanes}.", { lanes: quoted(unserved) }), refusals(lanes), answers(lanes), speed(lanes),
     !broken.length && !wrong.length && t("No invariant violated."),
   );
 }

@@ -13,15 +13,15 @@ export function enginesOf({ older, outdated, engine_version: version }) {
   }
   if (outdated) {
     return { tone: "plain", short: t("engine {version}", { version }),
-      words: t("This run was computed by engine {version}. Playback shows its original results and digest. Branches and exports of individual requests or messages are computed by a newer engine.", { version }) };
+      words: t("This run was computed with engine version {version}. Playback shows the original results and digest. A newer engine version is used to compute branches and to export individual requests or messages.", { version }) };
   }
   if (!older) return null;
   const engines = { older: older.engine_version, version };
   if (!older.digest) {
     return { tone: "plain", short: t("recomputed"),
-      words: t("The parent run was computed by engine {older}. Engine {version} recomputed this branch from the start, so events before the branch point may differ.", engines) };
+      words: t("The parent run was computed with engine version {older}. This branch was recomputed from the start with version {version}, so events before the branch point may differ from the parent's.", engines) };
   }
-  const both = t("This run was first computed by engine {older}. Engine {version} has recomputed it from the start.", engines);
+  const both = t("This run was first computed with engine version {older} and has been recomputed from the start with version {version}.", engines);
   if (older.same === null) return { tone: "plain", short: t("recomputed"), words: both };
   return older.same ? { tone: "ok", short: t("matches engine {older}", engines),
     words: `${both} ${t("The traces match event for event. The digests differ only because each includes its engine version.")}` }

@@ -23,7 +23,7 @@ export function Histogram({ lanes }) {
   const point = (event) => setAt(scale.ms(event.clientX - event.currentTarget.getBoundingClientRect().left));
   return html`<figure class="histogram">
     <figcaption class="chart-caption">
-      <span class="chart-title">${tail ? t("Fraction of responses above each latency") : t("Latency distribution")}</span>
+      <span class="chart-title">${tail ? t("Fraction of responses slower than a given latency") : t("Latency distribution")}</span>
       <label class="chart-switch"><input type="checkbox" checked=${tail} onChange=${() => setTail(!tail)} /> ${t("Show the tail (log scales)")}</label>
     </figcaption>
     <div class="histogram-box" ref=${box}>

@@ -29,8 +29,8 @@ function gracefulStop(stop) {
   if (!stop?.in_flight) return "";
   const values = { count: number(stop.in_flight), limit: number(stop.limit_s), unfinished: number(stop.unfinished) };
   return stop.unfinished
-    ? t("In flight at the end of the timeline: {count}. Still unfinished after the graceful stop of {limit} s: {unfinished}.", values)
-    : t("In flight at the end of the timeline: {count}. All finished during the graceful stop and are included in the outcomes and latencies.", values);
+    ? t("Requests in flight at the end of the timeline: {count}. Still unfinished after the {limit} s grace period: {unfinished}.", values)
+    : t("Requests in flight at the end of the timeline: {count}. All of them finished within the grace period and are included in the outcome counts and latency statistics.", values);
 }
 
 function legacyText({ stable, stability, ok, failed }, served) {

@@ -70,7 +70,7 @@ function NewComparison({ data, form }) {
       ${refusal && html`<p class="note error" role="alert">${refusal}</p>`}
       <${Busy} task=${task} />
       <div class="row"><button type="submit" class="button primary" disabled=${!who.may_create || Boolean(task)}>${icon("play")}${t("Start the comparison")}</button>
-        ${!who.may_create && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname + window.location.search)}">${t("Sign in to compare")}</a>`}
+        ${!who.may_create && html`<a class="small" href="/accounts/login/?next=${encodeURIComponent(window.location.pathname + window.location.search)}">${t("Sign in to start a comparison")}</a>`}
       </div>
     </div>
   </form>`;

@@ -23,7 +23,7 @@ export function sloFields({ percentile, failure_share }) {
   return {
     percentile: shares(SHARES, percentile, { title: t("Percentile"), default: DEFAULT_SLO.percentile, description: t("The percentage of all requests that must meet the latency threshold; 99 % means p99. Failed requests count as misses.") }),
     below_ms: BELOW,
-    failure_share: shares(FAILURES, failure_share, { title: t("Maximum error rate"), default: DEFAULT_SLO.failure_share, description: t("The highest error rate at which the load still counts as sustained.") }),
+    failure_share: shares(FAILURES, failure_share, { title: t("Maximum error rate"), default: DEFAULT_SLO.failure_share, description: t("The highest acceptable error rate. Above this rate, the system is considered unable to sustain the load.") }),
   };
 }
 

@@ -11,9 +11,9 @@ export function Load({ config, recordings }) {
   if (!load) return null;
   const { share, rate_per_s, mean_ms, capacity, slowest } = load;
   const tone = share >= 1 ? "failed" : share > 0.9 || slowest > 1 ? "unknown" : "ok";
-  const why = t("{rate} requests/s × {mean} ms each, on the equivalent of {capacity} servers.", { rate: three(rate_per_s), mean: three(mean_ms), capacity: number(capacity, 2) });
-  const warning = share >= 1 ? t("This exceeds their capacity: queues will keep growing while the load lasts.")
-    : slowest > 1 ? t("With an even split, the load on the slowest server would be {times} times its capacity.", { times: three(slowest) }) : "";
+  const why = t("{rate} requests/s × {mean} ms per request, with a total capacity equivalent to {capacity} servers.", { rate: three(rate_per_s), mean: three(mean_ms), capacity: number(capacity, 2) });
+  const warning = share >= 1 ? t("The offered load exceeds the servers' capacity, so queues will keep growing for as long as this load lasts.")
+    : slowest > 1 ? t("If requests were split evenly, the load on the slowest server would be {times} times its capacity.", { times: three(slowest) }) : "";
   return html`<div class="load">
     <span>${t("Offered load")}</span>
     <div class="load-bar ${tone}" aria-hidden="true"><span style=${{ width: `${Math.min(100, 100 * share)}%` }}></span></div>

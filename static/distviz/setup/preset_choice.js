@@ -20,7 +20,7 @@ export function PresetChoice({ form, system, presets }) {
       <option value="" selected=${!current}>${t("custom (as set below)")}</option>
       ${presets.map(({ key, title }) => html`<option key=${key} value=${key} selected=${current?.key === key}>${title}</option>`)}
     </select>
-    <p class="field-help" id="preset-about">${current?.about ?? t("A preset applies a product's defaults to many of the options below. The fidelity sheet gives the source of each value.")}</p>
+    <p class="field-help" id="preset-about">${current?.about ?? t("A preset applies a product's defaults to many of the options below. The system's model description gives the source of each value.")}</p>
   </div></div></section>`;
 }
 

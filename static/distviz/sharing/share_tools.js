@@ -62,7 +62,7 @@ function EmbedSection({ desk }) {
   const code = embedCode(desk);
   return html`<section><h3>${t("Embed in a page or slide")}</h3>
     <div class="row share-text"><textarea class="textarea" readonly rows="3" spellcheck="false" aria-label=${t("Embed code")} onFocus=${(event) => event.target.select()}>${code}</textarea><${Copy} text=${() => code} label=${t("Copy")} /></div>
-    <p class="small quiet-text">${visibilityOf(desk) === "private" ? t("The embed stays empty while the run is private.") : t("The embed shows the run read-only.")}</p></section>`;
+    <p class="small quiet-text">${visibilityOf(desk) === "private" ? t("The embedded player shows nothing while the run is private.") : t("The embedded player is read-only.")}</p></section>`;
 }
 
 /** The iframe code that embeds this moment at the selected speed. */

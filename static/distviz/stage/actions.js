@@ -25,7 +25,7 @@ export function nodesOf(desk, id) {
 export function barred(desk) {
   const lanes = desk.lanes.value;
   if (desk.readOnly) return t("This run is read-only: you cannot apply actions to it.");
-  if (desk.cursor.peek() >= desk.duration_ns) return t("This is the end of the run. Rewind to apply an action.");
+  if (desk.cursor.peek() >= desk.duration_ns) return t("The run has reached its end. Rewind to apply an action.");
   if (lanes.every(({ run }) => run.can_act)) return "";
   if (!desk.who?.may_create) return t("Sign in to apply actions to this run.");
   return t("This run is read-only: you cannot apply actions to it.");

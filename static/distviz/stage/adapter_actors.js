@@ -102,13 +102,13 @@ export const actors = {
       t("Click: select a node, message or link. Shift-click: select several nodes."),
       t("Double-click: crash or restart a node."),
       t("Right-click or long press: open the action menu."),
-      t("Draw a line across links or a loop around nodes to partition the network."),
+      t("To partition the network, draw a line across the links or circle a group of nodes."),
     ],
     chosen: (title, role) => ({ link: t("{action} (selected link)", { action: title }), message: t("{action} (selected message)", { action: title }) })[role]
       ?? t("{action} (selected node)", { action: title }),
-    none: t("Select a node, a link or a message first: click one, or press N for a node."),
+    none: t("Select a node, link or message first: click one, or press N to select a node."),
     uncut: t("This system does not support network partitions."),
-    palette: t("Crash, partition, faster, charts…"),
+    palette: t("Crash, partition, speed up, charts…"),
     quiet: t("No events of this type so far."),
   }),
 };

@@ -182,7 +182,7 @@ function Tools({ desk, acting, inspecting }) {
     ${experiment && html`<a class="button quiet icon" href=${experiment} aria-label=${t("Experiment: compare configurations over many seeds")} title=${t("Experiment: compare configurations over many seeds")}>${icon("grid")}</a>`}
     ${cutAllowed(desk) && tool("scissors", t("Draw a network partition"), "P", () => partition(desk, acting, []), desk.cutting.value ? "true" : "false")}
     ${desk.readOnly ? html`<${ReaderTools} desk=${desk} />` : html`<${ShareTools} desk=${desk} />`}
-    ${desk.lesson && desk.who?.may_create && desk.lesson.state.value?.role !== "follows" && tool("class", t("Follow me"), t("present live to a class"), () => desk.lesson.lead(), desk.lesson.state.value?.role === "leads" ? "true" : null)}
+    ${desk.lesson && desk.who?.may_create && desk.lesson.state.value?.role !== "follows" && tool("class", t("Follow me"), t("share your view live with a class"), () => desk.lesson.lead(), desk.lesson.state.value?.role === "leads" ? "true" : null)}
     ${tool("search", t("Find a command"), "Ctrl+K", () => (desk.dialog.value = "palette"))}
     ${tool("help", t("Help"), "?", () => (desk.dialog.value = "help"))}
     ${tool("panel", t("Inspector"), "", () => (inspecting.value = !inspecting.value), inspecting.value ? "true" : "false")}

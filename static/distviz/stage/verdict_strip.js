@@ -44,5 +44,5 @@ function nextStep(desk, acting, { next, remedy, leader, level }) {
 
 function alternativeText({ title, config }) {
   const choice = title.replace(/^.*?[:：]\s*/, ""); // "Available: Dynamo" becomes "Dynamo"
-  return config.faulty === "none" ? t("Compare with bug-free run") : t("Compare with: {choice}", { choice });
+  return config.faulty === "none" ? t("Compare with a bug-free run") : t("Compare with: {choice}", { choice });
 }

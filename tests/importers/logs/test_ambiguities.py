@@ -25,7 +25,7 @@ def test_which_of_day_and_month_comes_first_is_asked(order, month):
 
 
 def test_work_that_would_last_longer_than_the_log_is_asked_for():
-    with pytest.raises(Mistake, match="longer than the whole log") as asked:
+    with pytest.raises(Mistake, match="longer than the time span of the log") as asked:
         told(LONG)
     assert told(LONG, {asked.value.field.removeprefix("mapping."): 1e-6}).duration_ns[0] == 40_000_000
 

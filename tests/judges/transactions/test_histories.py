@@ -35,7 +35,7 @@ def names(found):
 def test_an_anomaly_is_told_in_sentences():
     skew, = judged("r x null, w y 1", "r y null, w x 1").anomalies
     assert skew.template == (
-        "At least two consecutive transactions in this cycle each missed a write by the next, so no serial order exists.")
+        "At least two consecutive transactions in this cycle each missed a write by the next transaction, so no serial order exists.")
     assert [link.template.format(**link.values) for link in skew.links] == [
         "T0 read null from x and did not see 1, which T1 wrote.", "T1 read null from y and did not see 1, which T0 wrote."]
 

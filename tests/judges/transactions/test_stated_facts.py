@@ -59,10 +59,11 @@ FACTS = {
         lambda one, other, key, value, old, everybody, **_:
             old in one.wrote(key) and value in other.wrote(key) and shown_before(everybody, key, old, value),
     "In {key}, {value} (written by {other}) follows {old} (written by {one}). "
-    "No read shows this, but the opposite order is impossible too.":
+    "No read shows this order directly, but reversing it would also cause an anomaly.":
         lambda one, other, key, value, old, everybody, **_: old in one.wrote(key) and value in other.wrote(key) and not any(
             old in read and value in read for raw in everybody for read in raw.reads(key) if raw not in (one, other)),
-    "{one} read {key} without seeing {value} (written by {other}) and then wrote {old}. That write must come first, or an update was lost.":
+    "{one} read {key} without seeing {value} (written by {other}) and then wrote {old}. "
+    "So {old} must be the earlier version; otherwise an update was lost.":
         lambda one, other, key, value, old, **_:
             old in one.wrote(key) and value in other.wrote(key) and any(value not in read for read in one.reads(key)),
     "{reader} read {value} from {key}, but that value was never written.":
@@ -100,7 +101,7 @@ FACTS = {
 }
 
 MISSED = "{one} read {old} from {key} and did not see {value}, which {other} wrote."
-FACTS[f"{MISSED} No read shows that {{value}} is the later version, but the other order is impossible too."] = (
+FACTS[f"{MISSED} No read shows directly that {{value}} is the later version, but the reverse order would also cause an anomaly."] = (
     lambda **values: FACTS[MISSED](**values) and not overwrote(**values))
 
 

@@ -37,7 +37,7 @@ CASES = {
     "slow caller of a quick one": ({"parts": [clients(10), service("app", constant(2000), "ext", cores=64), external(60)],
                                     "links": [link("clients", "app", timeout_ms=100)]}, r"app is too slow: .*"),
     "slow link": (behind_app(external(1), threads=None, timeout_ms=200, delay={"law": "constant", "delay_ms": 150}),
-                  r"Network delay to ext makes 100 % of the calls to ext time out\."),
+                  r"Because of the network delay to ext, 100 % of the calls to ext time out\."),
     "timeout of a function": ({"parts": [clients(10), function("app", waits(2000), timeout_s=0.5)]}, r"app is too slow: 100 % .*"),
     "back-off fills a pool": (behind_app(external(1, errors=1.0), **BACKOFF),
                               r"ext returns errors for 100 % of its calls, and \S+ requests are queued at app\."),

@@ -13,7 +13,7 @@ CALLER = {"kind": "service", "endpoints": [{"steps": [{"do": "call", "part": "ca
     ([CLIENTS, CALLER, {"kind": "cache", "target": ""}], "load balancer, cache or queue does not exist"),
     ([CLIENTS, {"kind": "cache", "target": "gone"}, CALLER], "load balancer, cache or queue does not exist"),
     ([CLIENTS, CALLER, {"kind": "cache", "target": "balancer"}, {"kind": "balancer", "target": "cache"}],
-     "forward to each other in a loop"),
+     "has a forwarding loop"),
     ([CLIENTS, CALLER, STORE], "targets a component that does not exist"), ([CLIENTS], "has only clients")])
 def test_a_drawing_that_does_not_fit_together_is_refused_with_a_sentence(parts, sentence):
     with pytest.raises(Mistake, match=sentence) as wrong:

@@ -102,7 +102,7 @@ def test_the_load_of_a_recording_counts_what_its_classes_make_of_it() -> None:
 @pytest.mark.parametrize(("classes", "changes", "field", "said"), [
     ([{"endpoint": "GET /"}, {}], {"endpoint": None, "endpoints": ()}, "config.classes", "this recording have no endpoints"),
     ([{"endpoint": "GET /"}, {"endpoint": "GET /nothing"}, {}], {}, "config.classes.1.endpoint", "no requests for GET /nothing"),
-    ([{"endpoint": "GET /"}], {}, "config.classes", "Add a class without an endpoint"),
+    ([{"endpoint": "GET /"}], {}, "config.classes", "Add a catch-all class"),
 ])
 def test_a_recording_that_does_not_suit_the_classes_is_refused(classes: list, changes: dict, field: str, said: str) -> None:
     with pytest.raises(InputMissing, match=said) as wrong:
@@ -111,7 +111,7 @@ def test_a_recording_that_does_not_suit_the_classes_is_refused(classes: list, ch
 
 
 @pytest.mark.parametrize(("options", "said"), [
-    ({"classes": [{"endpoint": "GET /"}, {}]}, "Endpoints require recorded arrivals"),
+    ({"classes": [{"endpoint": "GET /"}, {}]}, "only if the arrivals come from a recording"),
     (REPLAY | {"classes": [{"endpoint": "GET /"}, {"endpoint": "GET /"}, {}]}, "Two classes have the same endpoint"),
     (REPLAY | {"classes": [{"endpoint": "GET /", "share": 1}, {"share": 0}]}, "share above 0"),
 ])

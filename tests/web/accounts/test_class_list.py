@@ -126,7 +126,7 @@ def test_the_preview_shows_conflicts_and_skipped_lines_and_imports_the_rest(boss
 def test_an_existing_account_with_another_address_is_pointed_out(person):
     person("Ünal", email="old@example.org")
     found = read(ContentFile("username,email\nünal,new@example.org".encode()))
-    assert found[0].known == "Ünal" and "a different e-mail address, which was not changed: 2." in found.notes[-1]
+    assert found[0].known == "Ünal" and "a different e-mail address: 2. The existing addresses were not changed." in found.notes[-1]
 
 
 def test_downloaded_links_guard_every_cell_and_import_again(boss):

@@ -29,7 +29,8 @@ EXPLAINED = N_("A single order explains every result and respects real time: eac
                "completed.")
 UNDECIDED = N_("Undecided: after {steps:,} steps, the checker had neither found a valid order nor ruled one out.")
 WITH_KEY = N_("{key}: {sentence}")
-UNANSWERED = N_("Undecided: the queue was observed empty, and it is unknown which element a dequeue without a response removed.")
+UNANSWERED = N_("Undecided: the queue was observed empty, but one dequeue got no response, so it is unknown which element that dequeue "
+                "removed.")
 UNEXPLAINED = N_("No sequence of the other operations explains the result of this operation.")
 
 

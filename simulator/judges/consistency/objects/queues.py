@@ -20,8 +20,8 @@ from simulator.judges.consistency.objects.result import Order, Result
 NEVER_ENQUEUED = N_("{value} was dequeued but never enqueued.")
 TWICE = N_("{value} was dequeued more often than it was enqueued.")
 OVERTAKEN = N_("{value} was enqueued first, but {other} was dequeued before it.")
-NEVER = N_("{value} was enqueued first and never dequeued, but {other} was.")
-NOT_EMPTY = N_("The queue was observed empty, but it always contained {value} or another element.")
+NEVER = N_("{value} was enqueued before {other}, but only {other} was dequeued.")
+NOT_EMPTY = N_("The queue was observed empty, although it must have contained {value} or another element throughout that operation.")
 NEVER_ENDS = float("inf")
 NULL = "null"
 

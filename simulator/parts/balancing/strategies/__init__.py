@@ -64,7 +64,7 @@ _strategies: dict[str, "Strategy"] = {}
 
 @dataclass(frozen=True, slots=True)
 class Strategy:
-    """What the kernel, the forms and the fidelity sheet know of one strategy."""
+    """What the kernel, the forms and the model description know of one strategy."""
 
     name: str
     title: str

@@ -23,16 +23,16 @@ class BoundedRingHash(Ring):
     then: Literal["clockwise", "jump"] = quantity(
         "clockwise", N_("Overflow target"), labels={"clockwise": N_("Next server on the ring"), "jump": N_("Anywhere on the ring")},
         source=MIRROKNI,
-        about=N_("Where a request goes when its server is full: to the next server on the ring (the original paper, HAProxy), which may "
-                 "overflow in turn, or to positions derived from the client's hash (Envoy)."))
+        about=N_("Where a request goes when its server is full. In the original paper and HAProxy, it goes to the next server on the "
+                 "ring, which may overflow in turn. In Envoy, it jumps to other ring positions derived from the client's hash."))
 
 
 @strategy(
     config=BoundedRingHash,
     title=N_("Bounded-load ring hash"),
     family=N_("Client affinity"),
-    description=N_("Consistent hashing with bounded loads: a server that has reached its limit of in-flight requests is skipped. Hot "
-                   "clients spill over to other servers; other clients keep their server."),
+    description=N_("Consistent hashing with bounded loads: a server that has reached its limit of in-flight requests is skipped. "
+                   "Requests from very active clients spill over to other servers, while other clients stay on their usual server."),
     source=MIRROKNI,
     build=build,
     params=lambda config: (config.points, config.minimum_ring, config.maximum_ring, config.balance_factor / 100.0,

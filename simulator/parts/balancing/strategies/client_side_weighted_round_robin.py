@@ -20,7 +20,7 @@ class ClientSideWeightedRoundRobin(Option):
     blackout_s: float = quantity(10.0, N_("Blackout period"), "s", ge=0.0, le=86_400.0, source=A58,
                                  about=N_("How long a server must have been sending load reports before its weight is used."))
     expiration_s: float = quantity(180.0, N_("Weight expiration period"), "s", ge=0.001, le=86_400.0, source=A58,
-                                   about=N_("A weight expires after this time without a load report."))
+                                   about=N_("A server's weight expires if the server sends no load report for this long."))
     update_s: float = quantity(1.0, N_("Weight update period"), "s", ge=0.1, le=86_400.0, source=A58,
                                about=N_("How often the weights are recomputed."))
     error_penalty: float = quantity(1.0, N_("Error utilisation penalty"), ge=0.0, le=1000.0, source=A58,
@@ -94,8 +94,8 @@ def build(servers, weight, params, key):
     config=ClientSideWeightedRoundRobin,
     title=N_("Client-side weighted round robin"),
     family=N_("Latency and load reports"),
-    description=N_("Servers report their request rate and utilisation with each response, and weighted round robin uses the ratio of "
-                   "the two as the weight. Reacts slowly to changes and ignores queue length."),
+    description=N_("Servers report their request rate and utilisation with each response. The balancer uses weighted round robin, with "
+                   "request rate divided by utilisation as each server's weight. It reacts slowly to changes and ignores queue length."),
     source=A58,
     observe=observe,
     served=served,

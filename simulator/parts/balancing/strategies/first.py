@@ -12,8 +12,8 @@ HAPROXY = "HAProxy 3.0, balance first"
 class First(Option):
     name: Literal["first"] = "first"
     maxconn: int | None = quantity(None, N_("Requests per server"), ge=1, le=1_000_000, source=HAPROXY,
-                                   about=N_("How many in-flight requests a server takes before the next server is used. Empty: its "
-                                            "number of slots."))
+                                   about=N_("How many in-flight requests a server accepts before the next server is used. Empty: the "
+                                            "number of requests that the server can process concurrently (its slots)."))
 
 
 @strategy(
@@ -21,7 +21,7 @@ class First(Option):
     title=N_("First available"),
     family=N_("Load-based"),
     description=N_("Picks the first server that is not full, so that as few servers as possible are in use and the rest can be shut "
-                   "down. If all are full, picks the server with the fewest requests relative to its size."),
+                   "down. If all are full, picks the server with the fewest requests relative to its capacity."),
     source=HAPROXY,
     truthful=True,
     params=lambda config: (config.maxconn or 0,),

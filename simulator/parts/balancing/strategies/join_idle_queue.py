@@ -35,8 +35,8 @@ def served(server, now_ns, sojourn_ns, load, outcome, truth, memory, params, key
     title=N_("Join idle queue"),
     family=N_("Load-based"),
     description=N_("A server that becomes idle registers in a balancer's idle queue. The balancer picks the server that has been idle "
-                   "longest, or a random server if the idle queue is empty. No probing is needed on the request path. Idle reports "
-                   "arrive instantly."),
+                   "longest, or a random server if the idle queue is empty. No probing is needed on the request path. In this model, "
+                   "idle notifications arrive instantly."),
     source="Y. Lu et al., Join-Idle-Queue: a novel load balancing algorithm for dynamically scalable web services, "
            "Performance Evaluation 68(11), 2011: JIQ-Random",
     served=served,

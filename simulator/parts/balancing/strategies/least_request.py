@@ -15,8 +15,8 @@ CLOCK, ORDERS = range(2)  # of `shared`
 class LeastRequest(Option):
     name: Literal["least_request"] = "least_request"
     choice_count: int = quantity(2, N_("Choices"), ge=2, le=64, source=ENVOY,
-                                 about=N_("How many random servers are compared when all weights are equal. The same server can be "
-                                          "sampled twice."))
+                                 about=N_("How many randomly sampled servers are compared when all weights are equal. The same server "
+                                          "can be sampled twice."))
     active_request_bias: float = quantity(
         1.0, N_("Active request bias"), ge=0.0, le=100.0, source=ENVOY,
         about=N_("When weights differ, a server's effective weight is weight / (in-flight requests + 1) ^ bias. 0: in-flight requests "
@@ -49,8 +49,8 @@ def wait(weight, active, bias):
     config=LeastRequest,
     title=N_("Least request (Envoy)"),
     family=N_("Load-based"),
-    description=N_("With equal weights, samples two random servers and picks the one with fewer in-flight requests. Otherwise uses "
-                   "weighted round robin, lowering each weight as in-flight requests rise."),
+    description=N_("If all servers have the same weight, samples two at random and picks the one with fewer in-flight requests. "
+                   "Otherwise, uses weighted round robin and lowers a server's weight as its in-flight requests increase."),
     source=ENVOY,
     build=build,
     params=lambda config: (config.choice_count, config.active_request_bias),

@@ -15,9 +15,9 @@ class LeastWorkLeft(Option):
     config=LeastWorkLeft,
     title=N_("Least work left"),
     family=N_("Reference"),
-    description=N_("Picks the server with the shortest queueing delay, computed from the service times of all its requests. Equivalent "
-                   "to a single central queue. No real balancer has this information, so it serves as a baseline for the other "
-                   "strategies."),
+    description=N_("Picks the server with the least remaining work, and therefore the shortest queueing delay. This is equivalent to a "
+                   "single central queue. A real balancer does not know service times in advance, so this strategy serves as a baseline "
+                   "for the others."),
     source="M. Harchol-Balter, Performance Modeling and Design of Computer Systems, 2013, section 24.1",
     truthful=True,
 )

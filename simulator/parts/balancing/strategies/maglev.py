@@ -18,7 +18,8 @@ class Maglev(Option):
     table_size: int = quantity(
         65_537, N_("Table size"), ge=3, le=5_000_011,
         source="Envoy 1.31, extensions.load_balancing_policies.maglev.v3.Maglev: table_size; Maglev itself: 65537",
-        about=N_("Must be prime. A larger table spreads the load more evenly and remaps fewer clients between the remaining servers."))
+        about=N_("Must be a prime number. A larger table spreads the load more evenly, and fewer clients move between the remaining "
+                 "servers when a server is removed."))
 
     @field_validator("table_size")
     @classmethod
@@ -37,8 +38,9 @@ def build(servers, weight, params, key):
     config=Maglev,
     title=N_("Maglev"),
     family=N_("Client affinity"),
-    description=N_("Consistent hashing with a lookup table: the hash of the client address selects an entry. Servers fill the table in "
-                   "turn, so their shares are nearly equal. Adding or removing a server remaps few clients between the other servers."),
+    description=N_("Consistent hashing with a lookup table: the hash of the client address selects an entry. Servers take turns filling "
+                   "the table, so their shares are nearly equal. When a server is added or removed, only a few clients move between "
+                   "the other servers."),
     source=EISENBUD,
     build=build,
     params=lambda config: (config.table_size,),

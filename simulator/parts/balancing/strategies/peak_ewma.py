@@ -17,7 +17,7 @@ class PeakEwma(Option):
     decay_ms: float = quantity(10_000.0, N_("Decay time"), "ms", ge=1.0, le=3_600_000.0, source=FINAGLE,
                                about=N_("Time constant of the EWMA: a latency sample's weight decays to 1/e after this time."))
     choices: int = quantity(2, N_("Choices"), ge=1, le=16, source=FINAGLE,
-                            about=N_("How many distinct random servers are compared for each request."))
+                            about=N_("How many distinct servers are sampled at random and compared for each request."))
 
 
 def observe(server, now_ns, latency_ns, outcome, in_flight, truth, memory, shared, params):
@@ -34,8 +34,8 @@ def observe(server, now_ns, latency_ns, outcome, in_flight, truth, memory, share
     config=PeakEwma,
     title=N_("Peak EWMA"),
     family=N_("Latency and load reports"),
-    description=N_("Compares random servers by their in-flight requests multiplied by a moving average of latency that rises quickly "
-                   "and decays slowly. Avoids servers that are slow or were slow recently."),
+    description=N_("Samples servers at random and picks the one with the lowest score: in-flight requests × a moving average of "
+                   "latency. The average rises quickly and decays slowly, so servers that are slow or were recently slow are avoided."),
     source=FINAGLE,
     observe=observe,
     params=lambda config: (config.decay_ms * 1e6, config.choices),

@@ -14,7 +14,7 @@ MITZENMACHER = "M. Mitzenmacher, The power of two choices in randomized load bal
 class PowerOfTwo(Option):
     name: Literal["power_of_two"] = "power_of_two"
     choices: int = quantity(2, N_("Choices"), ge=1, le=16, source=MITZENMACHER,
-                            about=N_("How many random servers are compared for each request."))
+                            about=N_("How many servers are sampled at random and compared for each request."))
     replacement: bool = quantity(
         False, N_("With replacement"),
         about=N_("On: the same server can be sampled twice. Off: the sampled servers are distinct."),

@@ -26,16 +26,19 @@ class Prequal(Option):
     pool: int = quantity(16, N_("Probe pool"), ge=2, le=POOL_AT_MOST, source=WYDROWSKI,
                          about=N_("How many probe responses a balancer keeps."))
     probe_rate: float = quantity(3.0, N_("Probes per request"), ge=0.0, le=16.0, source=WYDROWSKI,
-                                 about=N_("Probes go to distinct random servers; later requests use the responses."))
+                                 about=N_("Probes are sent to distinct, randomly chosen servers. The responses are used to route later "
+                                          "requests."))
     remove_rate: float = quantity(1.0, N_("Removals per request"), ge=0.0, le=16.0, source=WYDROWSKI,
                                   about=N_("Probe responses removed from the pool per request, alternating between the oldest and the "
                                            "worst."))
     q_rif: float = quantity(0.8408964152537145, N_("Hot quantile"), ge=0.0, le=1.0, source=WYDROWSKI,
-                            about=N_("A server is hot if its in-flight requests exceed this quantile of recently probed servers. 0: "
-                                     "choose by load only; 1: by latency only. Default: 2 ^ -0.25."))
+                            about=N_("A server is considered hot if its number of in-flight requests exceeds this quantile of the "
+                                     "numbers reported by recent probes. 0: servers are chosen by load only; 1: by latency only. "
+                                     "Default: 2 ^ -0.25."))
     age_ms: float = quantity(1000.0, N_("Maximum probe age"), "ms", ge=0.001, le=3_600_000.0, source=WYDROWSKI)
     delta: float = quantity(1.0, N_("Net pool growth rate"), ge=0.0, le=100.0, source=WYDROWSKI,
-                            about=N_("A probe response can be used (1 + rate) / ((1 - pool / servers) x probes - removals) times."))
+                            about=N_("Determines how many times a probe response can be used: (1 + this rate) / ((1 - pool size / "
+                                     "servers) × probes per request - removals per request)."))
 
 
 def step_of(load):
@@ -198,9 +201,9 @@ def take(shared, hot):
     config=Prequal,
     title=N_("Prequal"),
     family=N_("Latency and load reports"),
-    description=N_("Each request triggers probes of a few servers for their in-flight requests and estimated latency. Later requests go "
-                   "to the fastest probed server that is not hot, or to the least loaded if all are hot. Probe responses arrive "
-                   "instantly."),
+    description=N_("For each request, the balancer probes a few servers for their in-flight requests and estimated latency. Later "
+                   "requests go to the fastest probed server that is not hot (heavily loaded), or to the least loaded one if all are "
+                   "hot. In this model, probe responses arrive instantly."),
     source=WYDROWSKI,
     served=served,
     params=lambda config: (config.pool, config.probe_rate, config.remove_rate, config.q_rif, config.age_ms * MS, config.delta),

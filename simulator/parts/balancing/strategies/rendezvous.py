@@ -17,8 +17,8 @@ class Rendezvous(Option):
     config=Rendezvous,
     title=N_("Rendezvous hash"),
     family=N_("Client affinity"),
-    description=N_("Computes a weighted score for each client and server pair and picks the highest. Needs no table, and removing a "
-                   "server remaps only its own clients. Scans all servers for every request."),
+    description=N_("Computes a weighted hash score for each client–server pair and picks the server with the highest score. Needs no "
+                   "lookup table, and removing a server remaps only that server's clients. Scans all servers for every request."),
     source="D. Thaler, C. Ravishankar, Using name-based mappings to increase hit rates, IEEE/ACM ToN 6(1), 1998",
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):

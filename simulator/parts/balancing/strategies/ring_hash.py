@@ -18,11 +18,11 @@ class Ring(Option):
     """What the strategies with a ring have in common."""
 
     points: int = quantity(160, N_("Virtual nodes per server"), ge=1, le=100_000, source=KETAMA,
-                           about=N_("Applies to a server of weight 1. More virtual nodes spread the load more evenly."))
+                           about=N_("Number of virtual nodes for a server of weight 1. More virtual nodes spread the load more evenly."))
     minimum_ring: int = quantity(
         1024, N_("Minimum ring size"), ge=1, le=8_388_608, source=ENVOY,
-        about=N_("If the ring would be smaller, each server gets more virtual nodes. Adding or removing a server then also remaps a few "
-                 "clients between the other servers."))
+        about=N_("If the ring would have fewer virtual nodes than this, each server gets more. In that case, adding or removing a "
+                 "server also moves a few clients between the other servers."))
     maximum_ring: int = quantity(8_388_608, N_("Maximum ring size"), ge=1, le=8_388_608, source=ENVOY)
 
 
@@ -42,7 +42,7 @@ def build(servers, weight, params, key):
     title=N_("Ring hash"),
     family=N_("Client affinity"),
     description=N_("Consistent hashing: each server has many virtual nodes on a ring, and a request goes to the first virtual node "
-                   "after the hash of the client address. Adding or removing a server remaps only its own share of clients."),
+                   "after the hash of the client address. Adding or removing a server remaps only that server's share of the clients."),
     source=ENVOY,
     build=build,
     params=lambda config: (config.points, config.minimum_ring, config.maximum_ring),

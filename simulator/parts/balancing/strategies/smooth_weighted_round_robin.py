@@ -15,8 +15,9 @@ class SmoothWeightedRoundRobin(Option):
     config=SmoothWeightedRoundRobin,
     title=N_("Smooth weighted round robin"),
     family=N_("Random or round robin"),
-    description=N_("Cycles through the servers in proportion to their weights (by default, speed times slots), interleaved evenly: "
-                   "weights 5, 1, 1 give a a b a c a a. Does not react to the current load."),
+    description=N_("Cycles through the servers in proportion to their weights (by default, speed × slots) and interleaves them evenly. "
+                   "For example, servers a, b and c with weights 5, 1 and 1 are picked in the order a a b a c a a. Does not react to "
+                   "the current load."),
     source="NGINX 1.27, ngx_http_upstream_module, round robin with weight (ngx_http_upstream_get_peer)",
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):

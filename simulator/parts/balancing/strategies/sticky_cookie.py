@@ -52,8 +52,9 @@ def first_choice(k, servers, count, in_flight, shared, how, key):
     config=StickyCookie,
     title=N_("Sticky cookie"),
     family=N_("Client affinity"),
-    description=N_("Sticky sessions: a cookie pins a client to its first server while that server is available. All balancers honour "
-                   "the cookie. Only has an effect with returning clients; see “Number of sources”."),
+    description=N_("Sticky sessions: a cookie pins each client to the server that it was first assigned, as long as that server is "
+                   "available. All balancers honour the cookie. This only matters if clients send more than one request; see “Number of "
+                   "sources”."),
     source="HAProxy 3.0, cookie <name> insert indirect, with option redispatch",
     cookies=True,
     params=lambda config: (FIRST.index(config.first),),

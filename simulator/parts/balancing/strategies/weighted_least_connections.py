@@ -15,8 +15,8 @@ class WeightedLeastConnections(Option):
     config=WeightedLeastConnections,
     title=N_("Weighted least connections"),
     family=N_("Load-based"),
-    description=N_("Picks the server with the fewest in-flight requests relative to its weight (by default, speed times slots). Ties "
-                   "are broken by smooth weighted round robin."),
+    description=N_("Picks the server with the fewest in-flight requests relative to its weight (by default, speed × slots). Ties are "
+                   "broken by smooth weighted round robin."),
     source="NGINX 1.27, ngx_http_upstream_module, least_conn",
 )
 def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):

@@ -67,19 +67,19 @@ class Retries(Option, title=N_("Retries")):
     backoff_most_ms: float = quantity(250.0, N_("Max backoff"), "ms", ge=0, le=3_600_000, source=ENVOY_ROUTER)
     budget: float | None = quantity(
         None, N_("Retry budget"), ge=0, le=1, source=f"{ENVOY_BREAKERS}.RetryBudget, budget_percent",
-        about=N_("Maximum concurrent retries, as a fraction of the requests in the system. When enabled, Envoy's default is 0.2. Empty: "
-                 "no retry budget."))
+        about=N_("Maximum number of concurrent retries, as a fraction of the requests in the system. Envoy's retry budget defaults to "
+                 "0.2. Empty: no retry budget."))
     concurrent_at_least: int = quantity(3, N_("Minimum retry concurrency"), ge=0, le=1_000_000,
                                         source=f"{ENVOY_BREAKERS}.RetryBudget, min_retry_concurrency",
                                         about=N_("This many concurrent retries are always allowed, regardless of the retry budget."))
     bucket: float | None = quantity(
         None, N_("Tokens per request"), ge=0, le=10, source=FINAGLE_BUDGET,
-        about=N_("Each retry takes a token from a token bucket and is skipped if the bucket is empty. Each request adds this fraction "
-                 "of a token. Finagle: 0.2. Empty: no token bucket."))
+        about=N_("Each request adds this many tokens to a token bucket (0.2 in Finagle). Each retry uses one token and is skipped if "
+                 "none is available. Empty: no token bucket."))
     bucket_rate_per_s: float = quantity(10.0, N_("Tokens per second"), "1/s", ge=0, le=1_000_000, source=FINAGLE_BUDGET,
                                         about=N_("Tokens added per second, regardless of load."))
     bucket_most: float = quantity(100.0, N_("Bucket size"), ge=1, le=1_000_000_000, source=FINAGLE_BUDGET,
-                                  about=N_("Capacity of the token bucket, which starts full. The default holds 10 s of tokens."))
+                                  about=N_("Capacity of the token bucket, which starts full. The default equals the tokens added in 10 s."))
 
 
 class Hedging(Option, title=N_("Hedging")):
@@ -92,8 +92,8 @@ class Hedging(Option, title=N_("Hedging")):
         "never", N_("Cancel other attempts"),
         labels={"never": N_("Never"), "on_answer": N_("On the first response"), "on_start": N_("When one starts (tied requests)")},
         source="J. Dean, L. A. Barroso, The tail at scale, Comm. ACM 56(2), 2013",
-        about=N_("When the other attempts are cancelled. Attempts already in service continue. Applies only when the balancer sends the "
-                 "attempts."))
+        about=N_("When to cancel the remaining attempts of a hedged request. Attempts that a server is already processing are not "
+                 "cancelled. Applies only when the balancer sends the attempts."))
     hedges: int = quantity(1, N_("Hedges"), ge=1, le=10, about=N_("Maximum number of additional attempts."))
 
 
@@ -116,8 +116,8 @@ class Config(Option, title=N_("Load balancer")):
     outliers: Outliers = quantity(Outliers(), N_("Outlier ejection"))
     panic_share: float = quantity(
         0.0, N_("Panic threshold"), ge=0, le=1, source=ENVOY_PANIC,
-        about=N_("When the fraction of healthy servers falls below this threshold, the balancer routes to all servers so that the "
-                 "remaining ones are not overwhelmed. Envoy: 0.5. 0: disabled."))
+        about=N_("When the fraction of healthy servers falls below this threshold, the balancer routes to all servers, including "
+                 "unhealthy ones, so that the healthy ones are not overwhelmed. Envoy's default is 0.5. Set to 0 to disable."))
     slow_start: SlowStart = quantity(SlowStart(), N_("Slow start"))
     breakers: Breakers = quantity(Breakers(), N_("Circuit breakers"))
     rate_limit: RateLimit = quantity(RateLimit(), N_("Rate limit"))
@@ -133,8 +133,8 @@ class Config(Option, title=N_("Load balancer")):
                             about=N_("The balancer splits each request into this many sub-requests and picks a server for each. The "
                                      "request completes when all of them have returned."))
     scaling: Scaling = quantity(Scaling(), N_("Autoscaler"))
-    client_delay: Delay = quantity(NoDelay(), N_("Delay between client and balancer"), about=N_("In each direction."))
-    server_delay: Delay = quantity(NoDelay(), N_("Delay between balancer and server"), about=N_("In each direction."))
+    client_delay: Delay = quantity(NoDelay(), N_("Delay between client and balancer"), about=N_("Applies in each direction."))
+    server_delay: Delay = quantity(NoDelay(), N_("Delay between balancer and server"), about=N_("Applies in each direction."))
     timeout_ms: float | None = quantity(
         None, N_("Timeout"), "ms", ge=0.001, le=86_400_000,
         about=N_("The client times out this long after sending a request. The server is not notified and still completes the work. "
@@ -142,13 +142,14 @@ class Config(Option, title=N_("Load balancer")):
     drain_limit_ms: float | None = quantity(
         None, N_("Drain timeout"), "ms", ge=1, le=86_400_000,
         source="AWS Elastic Load Balancing, Application Load Balancers, User Guide 2024, deregistration_delay.timeout_seconds",
-        about=N_("After this time, a draining server's connections are closed and its remaining requests fail. AWS: 300 s. Empty: no "
-                 "limit."))
+        about=N_("After this time, a draining server's connections are closed and its remaining requests fail. The AWS default "
+                 "(deregistration delay) is 300 s. Empty: no limit."))
     graceful_stop_s: float | None = quantity(
         None, N_("Graceful stop"), "s", ge=0, le=86_400, source="Grafana k6, Scenarios, Graceful stop, gracefulStop", only_set=True,
-        about=N_("At the end of the run, no new requests are sent and in-flight requests get up to this long to finish. They count "
-                 "towards outcomes and latencies; rates, utilisation and stability cover only the run's duration. Has no effect with "
-                 "closed-loop clients or during an attack. Empty: in-flight requests remain unfinished."))
+        about=N_("At the end of the run, no new requests are sent and in-flight requests get up to this long to finish. These requests "
+                 "are included in the outcome counts and latencies, but the extra time is excluded from rates, utilisation and "
+                 "stability. This option has no effect with closed-loop clients or while an attack is in progress. Empty: in-flight "
+                 "requests remain unfinished."))
     detection_ms: float = quantity(
         500.0, N_("Detection time"), "ms", ge=0, le=3_600_000, source=CHOSEN,
         about=N_("How long the balancer takes to remove a crashed server from rotation, and to add it back after a restart."))
@@ -167,9 +168,9 @@ class Config(Option, title=N_("Load balancer")):
     def _groups_are_there(cls, classes: list[RequestClass], info) -> list[RequestClass]:
         by_chance, endpoints = drawn(classes), [one.endpoint for one in classes if one.endpoint]
         if by_chance and not any(one.share > 0 for one in by_chance):
-            raise ValueError(N_("At least one class must have a share above 0."))
+            raise ValueError(N_("At least one request class must have a traffic share above 0."))
         if endpoints and "arrivals" in info.data and info.data["arrivals"].law != "recorded":
-            raise ValueError(N_("Endpoints require recorded arrivals."))
+            raise ValueError(N_("A request class can specify an endpoint only if the arrivals come from a recording."))
         if len(set(endpoints)) < len(endpoints):
             raise ValueError(N_("Two classes have the same endpoint."))
         if any(one.group is not None and one.group > len(info.data.get("servers", [])) for one in classes):
@@ -197,5 +198,5 @@ class Config(Option, title=N_("Load balancer")):
     def _demands_are_recorded(cls, service: Service, info) -> Service:
         arrivals = info.data.get("arrivals")
         if service.law == "recorded" and arrivals is not None and arrivals.law != "recorded":
-            raise ValueError(N_("Recorded service times require recorded arrivals."))
+            raise ValueError(N_("Service times can come from a recording only if the arrivals do too."))
         return service

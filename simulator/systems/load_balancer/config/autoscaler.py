@@ -18,9 +18,10 @@ class Scaling(Option, title=N_("Autoscaler")):
                                       "target."))
     every_s: float = quantity(15.0, N_("Evaluation interval"), "s", ge=1, le=86_400, source=f"{HPA}, sync period")
     tolerance: float = quantity(0.1, N_("Tolerance"), ge=0, le=1, source=f"{HPA}, tolerance",
-                                about=N_("No scaling occurs while utilisation / target is within this tolerance of 1."))
+                                about=N_("No scaling occurs while the ratio of actual to target utilisation differs from 1 by no more "
+                                         "than this value."))
     start_s: float = quantity(30.0, N_("Server startup time"), "s", ge=0, le=86_400, source=CHOSEN,
-                              about=N_("Time from launching a server until it accepts requests. It is billed from launch."))
+                              about=N_("Time from launching a server until it accepts requests. The server is billed from launch."))
     calm_s: float = quantity(300.0, N_("Scale-down stabilisation window"), "s", ge=0, le=86_400, source=f"{HPA}, downscale stabilization",
                              about=N_("The autoscaler never scales down below the highest desired server count in this window."))
 

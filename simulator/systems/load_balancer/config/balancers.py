@@ -27,7 +27,7 @@ class Layer7(Option, title=N_("Software, layer 7")):
     cores: int = quantity(4, N_("Cores"), ge=1, le=256)
     request_ms: float = quantity(0.05, N_("CPU time per request"), "ms", ge=0, le=60_000)
     handshake_ms: float = quantity(0.0, N_("CPU time per TLS handshake"), "ms", ge=0, le=60_000,
-                                   about=N_("Per new client connection. 0: no TLS."))
+                                   about=N_("Incurred for each new client connection. Set to 0 for no TLS."))
     keep_alive_s: float = quantity(75.0, N_("Keep-alive"), "s", ge=0, le=86_400, source=NGINX_CORE,
                                    about=N_("Idle timeout: how long a client's connection stays open after its last request."))
     authentication_ms: float = quantity(0.0, N_("CPU time for authentication"), "ms", ge=0, le=60_000, about=N_("Per request."))
@@ -36,12 +36,12 @@ class Layer7(Option, title=N_("Software, layer 7")):
         about=N_("Connection pool size at each balancer. Requests queue when no connection is free. Empty: no limit."))
     pending: int | None = quantity(
         None, N_("Maximum pending requests"), ge=0, le=1_000_000_000, source="Envoy 1.31, Circuit breaking, max_pending_requests",
-        about=N_("Requests that can wait for a connection at each balancer; further requests are rejected (overflow). Envoy: 1024. "
-                 "Empty: no limit."))
+        about=N_("Maximum number of requests that can wait for a connection at each balancer; further requests are rejected (overflow). "
+                 "Envoy's default is 1024. Empty: no limit."))
     transfer_ms: float = quantity(0.0, N_("Response transfer time"), "ms", ge=0, le=3_600_000,
                                   about=N_("Time to send an uncompressed response over the client's link."))
     compression_ms: float | None = quantity(None, N_("Compression CPU time"), "ms", ge=0, le=60_000,
-                                            about=N_("Per successful response. Empty: no compression."))
+                                            about=N_("CPU time to compress each successful response. Empty: no compression."))
     compressed_to: float = quantity(0.3, N_("Compression ratio"), gt=0, le=1, about=N_(
         "Size of a compressed response as a fraction of its original size."))
 
@@ -50,7 +50,7 @@ class Layer4(Option, title=N_("Software, layer 4")):
     __doc__ = N_("Forwards packets. All requests on a connection go to the server chosen for its first request.")
 
     name: Literal["layer_4"] = "layer_4"
-    forward_ms: float = quantity(0.005, N_("Forwarding delay"), "ms", ge=0, le=60_000, about=N_("In each direction."))
+    forward_ms: float = quantity(0.005, N_("Forwarding delay"), "ms", ge=0, le=60_000, about=N_("Applies in each direction."))
     keep_alive_s: float = quantity(350.0, N_("Idle timeout"), "s", ge=0, le=86_400, source=NLB,
                                    about=N_("A client's connection expires this long after its last request."))
 
@@ -59,12 +59,14 @@ class Hardware(Option, title=N_("Hardware")):
     __doc__ = N_("An appliance with near-constant forwarding delay and fixed throughput limits. Excess traffic is dropped.")
 
     name: Literal["hardware"] = "hardware"
-    forward_ms: float = quantity(0.02, N_("Forwarding delay"), "ms", ge=0, le=60_000, about=N_("In each direction."))
+    forward_ms: float = quantity(0.02, N_("Forwarding delay"), "ms", ge=0, le=60_000, about=N_("Applies in each direction."))
     packets_per_request: int = quantity(10, N_("Packets per request"), ge=1, le=100_000)
     packets_per_s: float | None = quantity(None, N_("Packets per second"), "1/s", ge=1, le=1e10,
-                                           about=N_("Enforced by a token bucket that allows a burst of 0.1 s. Empty: no limit."))
+                                           about=N_("The limit is enforced by a token bucket that allows bursts of 0.1 s worth of "
+                                                    "traffic. Empty: no limit."))
     connections_per_s: float | None = quantity(None, N_("New connections per second"), "1/s", ge=1, le=1e9,
-                                               about=N_("Enforced by a token bucket that allows a burst of 0.1 s. Empty: no limit."))
+                                               about=N_("The limit is enforced by a token bucket that allows bursts of 0.1 s worth of "
+                                                        "traffic. Empty: no limit."))
     handshakes_per_s: float | None = quantity(None, N_("TLS handshakes per second"), "1/s", ge=1, le=1e9,
                                               about=N_("Each new connection needs one handshake. Empty: no TLS, or no limit."))
     table: int | None = quantity(None, N_("Connection table"), ge=1, le=1_000_000_000,
@@ -72,7 +74,7 @@ class Hardware(Option, title=N_("Hardware")):
                                           "no limit."))
     keep_alive_s: float = quantity(350.0, N_("Idle timeout"), "s", ge=0, le=86_400, source=NLB,
                                    about=N_("A client's connection expires this long after its last request."))
-    standby: bool = quantity(False, N_("Standby"), about=N_("A second appliance that takes over after a crash."))
+    standby: bool = quantity(False, N_("Standby"), about=N_("A second appliance that takes over when the active one crashes."))
     failover_s: float = quantity(3.609, N_("Failover time"), "s", ge=0, le=3600,
                                  source="RFC 5798, 6.1, Master_Down_Interval: 3 x 1 s, and the skew at priority 100, 156 / 256 s",
                                  about=N_("Time from the crash until the standby takes over. Requests that arrive in between are lost."))
@@ -130,9 +132,9 @@ class Balancers(Option, title=N_("Balancers")):
         "in_turn", N_("Balancer selection"),
         labels={"in_turn": N_("Round robin"), "at_random": N_("Random"), "by_source": N_("By source"), "dns": N_("DNS"),
                 "anycast": N_("Anycast")},
-        about=N_("How requests are assigned to balancers: round robin, at random, or by source (always the same balancer, even when it "
-                 "is down). With DNS, a client caches the record for its TTL. With anycast, it reaches the nearest balancer whose route "
-                 "is advertised."))
+        about=N_("How requests are assigned to balancers: round robin, at random, or by source (each client always uses the same "
+                 "balancer, even when that balancer is down). With DNS, a client caches a balancer's address until the TTL expires. "
+                 "With anycast, a client reaches the nearest balancer whose route is advertised."))
     ttl_s: float = quantity(60.0, N_("DNS TTL"), "s", ge=0, le=86_400,
                             source="Amazon Route 53, FAQs, DNS failover: fixed for alias records of Elastic Load Balancing")
     notice_s: float = quantity(90.0, N_("Balancer failure detection time"), "s", ge=0, le=86_400,

@@ -95,8 +95,8 @@ def _preset(key: str, title: str, about: str, values: tuple) -> Preset:
 
 PRESETS = (
     _preset("envoy", N_("Like Envoy"),
-            N_("Round robin, a 50 % panic threshold and circuit breakers. Health checks and outlier ejection are off until you enable "
-               "them; their settings follow Envoy's."), ENVOY_VALUES),
+            N_("Round robin, a 50 % panic threshold and circuit breakers. Health checks and outlier ejection are preset to Envoy's "
+               "values but stay off until you enable them."), ENVOY_VALUES),
     _preset("haproxy", N_("Like HAProxy 3.x"),
             N_("Power of two choices (the default since 3.3) with health checks. Failed connections are retried."),
             HAPROXY_VALUES),
@@ -105,5 +105,6 @@ PRESETS = (
     _preset("alb", N_("Like AWS Application Load Balancer"),
             N_("Round robin with a health check every 30 s. Fails open: if no server is healthy, all are used."), ALB_VALUES),
     _preset("nlb", N_("Like AWS Network Load Balancer"),
-            N_("A flow hash per connection (effectively random) with health checks. Fails open: if no server is healthy, all are used."), NLB_VALUES),
+            N_("Chooses a server for each connection by flow hash (effectively at random) and runs health checks. Fails open: if no "
+               "server is healthy, all are used."), NLB_VALUES),
 )

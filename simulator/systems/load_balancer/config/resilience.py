@@ -31,8 +31,9 @@ class HealthChecks(Option, title=N_("Health checks")):
     fall: int = quantity(3, N_("Unhealthy threshold (fall)"), ge=1, le=1000, source=f"{HAPROXY_SERVER}, fall",
                          about=N_("Consecutive failed health checks needed to take a server out of rotation."))
     answer_ms: float = quantity(0.0, N_("Health check service time"), "ms", ge=0, le=3_600_000,
-                                about=N_("Time that a server with speed 1 needs to process a health check, bypassing its queue; slower "
-                                         "servers take longer. 0: a running server always responds, however slow it is."))
+                                about=N_("Time that a server with speed 1 needs to process a health check; slower servers take longer. "
+                                         "Health checks bypass the request queue. At 0, a running server always passes, however slow it "
+                                         "is."))
 
     @model_validator(mode="before")
     @classmethod
@@ -58,25 +59,28 @@ class Outliers(Option, title=N_("Outlier ejection")):
     consecutive: int = quantity(5, N_("Consecutive errors"), ge=1, le=1_000_000, source=f"{ENVOY_OUTLIERS}, consecutive_5xx",
                                 about=N_("A server is ejected immediately after this many consecutive errors."))
     interval_ms: float = quantity(10_000.0, N_("Interval"), "ms", ge=1, le=86_400_000, source=f"{ENVOY_OUTLIERS}, interval",
-                                  about=N_("How often success rates are compared and expired ejections are lifted."))
+                                  about=N_("How often the balancer compares the servers' success rates and returns servers to rotation "
+                                           "if their ejection time has expired."))
     base_ejection_ms: float = quantity(30_000.0, N_("Base ejection time"), "ms", ge=1, le=86_400_000, source=f"{ENVOY_OUTLIERS}, base_ejection_time",
                                        about=N_("An ejection lasts this long, multiplied by the server's number of recent ejections."))
     max_ejection_ms: float = quantity(300_000.0, N_("Maximum ejection time"), "ms", ge=1, le=86_400_000,
                                       source=f"{ENVOY_OUTLIERS}, max_ejection_time")
     max_ejection_share: float = quantity(0.1, N_("Maximum ejected fraction"), ge=0, le=1, source=f"{ENVOY_OUTLIERS}, max_ejection_percent",
-                                         about=N_("The fraction of servers that can be ejected at the same time. At 10 %, no server is "
-                                                  "ever ejected from a pool of nine."))
+                                         about=N_("The maximum fraction of servers that can be ejected at the same time. For example, a "
+                                                  "limit of 10 % allows no ejections in a pool of nine, because one server is already "
+                                                  "more than 10 %."))
     always_one: bool = quantity(False, N_("Always allow one ejection"), source=f"{ENVOY_OUTLIERS}, always_eject_one_host", only_set=True,
                                 about=N_("Allows one server to be ejected regardless of the maximum ejected fraction."))
     success_rate: bool = quantity(True, N_("Success rate"), source=f"{ENVOY_OUTLIERS}, enforcing_success_rate",
                                   about=N_("Whether to eject a server whose success rate is far below that of the others."))
     stdev_factor: float = quantity(1.9, N_("Standard deviations"), ge=0, le=100, source=f"{ENVOY_OUTLIERS}, success_rate_stdev_factor",
-                                   about=N_("How many standard deviations below the mean a success rate must be to count as an outlier. "
-                                            "Envoy gives this in thousandths (1900)."))
+                                   about=N_("A server is an outlier if its success rate is more than this many standard deviations "
+                                            "below the mean. Envoy specifies this value in thousandths: 1900 means 1.9."))
     minimum_hosts: int = quantity(5, N_("Minimum servers to compare"), ge=1, le=1000, source=f"{ENVOY_OUTLIERS}, success_rate_minimum_hosts",
-                                  about=N_("With fewer servers, success rates are not compared."))
+                                  about=N_("Success rates are compared only if there are at least this many servers to compare."))
     request_volume: int = quantity(100, N_("Minimum request volume"), ge=1, le=1_000_000_000, source=f"{ENVOY_OUTLIERS}, success_rate_request_volume",
-                                   about=N_("A server with fewer responses in an interval is excluded from the comparison."))
+                                   about=N_("A server must return at least this many responses in an interval to be included in the "
+                                            "success rate comparison."))
     check_unejects: bool = quantity(True, N_("Health check ends ejection"), source=f"{ENVOY_OUTLIERS}, successful_active_health_check_uneject_host",
                                     about=N_("Whether an ejected server returns to rotation as soon as it passes a health check."))
 
@@ -87,8 +91,8 @@ class SlowStart(Option, title=N_("Slow start")):
     window_ms: float | None = quantity(None, N_("Window"), "ms", ge=1, le=86_400_000, source=ENVOY_SLOW_START,
                                        about=N_("Duration of the ramp-up. Empty: full weight immediately."))
     aggression: float = quantity(1.0, N_("Aggression"), ge=0.01, le=100, source=ENVOY_SLOW_START,
-                                 about=N_("The weight is scaled by the elapsed fraction of the window, raised to the power 1 / "
-                                          "aggression."))
+                                 about=N_("Controls the shape of the ramp-up: the server's weight is multiplied by (elapsed time / "
+                                          "window)^(1 / aggression). A value of 1 gives a linear ramp-up."))
     least_weight: float = quantity(0.1, N_("Minimum weight"), ge=0.001, le=1, source=ENVOY_SLOW_START,
                                    about=N_("A server's initial weight, as a fraction of its full weight."))
 
@@ -98,9 +102,11 @@ class Breakers(Option, title=N_("Circuit breakers")):
 
     max_requests: int | None = quantity(None, N_("Maximum requests"), ge=0, le=1_000_000_000,
                                         source=f"{ENVOY_BREAKERS}, max_requests",
-                                        about=N_("In-flight requests across all servers. Envoy's default is 1,024. Empty: no limit."))
+                                        about=N_("Maximum number of in-flight requests across all servers. Envoy's default is 1,024. "
+                                                 "Empty: no limit."))
     max_retries: int | None = quantity(None, N_("Maximum retries"), ge=0, le=1_000_000, source=f"{ENVOY_BREAKERS}, max_retries",
-                                       about=N_("Concurrent retries, if no retry budget is set. Envoy's default is 3. Empty: no limit."))
+                                       about=N_("Maximum number of concurrent retries. Applies only if no retry budget is set. Envoy's "
+                                                "default is 3. Empty: no limit."))
 
 
 class RateLimit(Option, title=N_("Rate limit")):
@@ -112,7 +118,8 @@ class RateLimit(Option, title=N_("Rate limit")):
 
 
 class Zones(Option, title=N_("Zones")):
-    __doc__ = N_("Availability zones. Balancers are assigned to zones round robin; each server group sets its own zone.")
+    __doc__ = N_("Availability zones. Balancers are spread across the zones in round-robin order. The zone of a server is set in its "
+                 "server group.")
 
     count: int = quantity(1, N_("Count"), ge=1, le=16)
     cross_ms: float = quantity(0.0, N_("Extra cross-zone delay"), "ms", ge=0, le=3_600_000,
@@ -120,20 +127,22 @@ class Zones(Option, title=N_("Zones")):
     routing: Literal["any", "local", "aware"] = quantity(
         "any", N_("Zone routing"), source=ENVOY_ZONES,
         labels={"any": N_("Any"), "local": N_("Local zone, if it has available servers"), "aware": N_("Local zone, up to its capacity")},
-        about=N_("Which zone a balancer sends requests to. The last option keeps all zones equally loaded, like Envoy's zone-aware "
-                 "routing. Table-based strategies and request classes with their own servers ignore zones."))
+        about=N_("Which zone a balancer sends requests to. “Local zone, up to its capacity” keeps all zones equally loaded, like "
+                 "Envoy's zone-aware routing. Zones are ignored by strategies that use a lookup table and by request classes that have "
+                 "their own server group."))
     min_cluster_size: int = quantity(6, N_("Minimum servers"), ge=1, le=1000, source=f"{ENVOY_ZONES}, min_cluster_size",
-                                     about=N_("With fewer servers, zones are ignored."))
+                                     about=N_("Zone-aware routing applies only if there are at least this many servers."))
 
 
 class Shedding(Option, title=N_("Load shedding")):
-    __doc__ = N_("A server drops a request that has been queued too long instead of processing it, because the client has probably "
-                 "timed out.")
+    __doc__ = N_("If a request has been queued for too long, the server drops it without processing it, because the client has probably "
+                 "timed out already.")
 
     after_ms: float | None = quantity(None, N_("Shed after"), "ms", ge=0, le=86_400_000,
                                       source="B. Maurer, Fail at scale, ACM Queue 13(8), 2015",
                                       about=N_("A request that has been queued for this long is dropped. Empty: never."))
     interval_ms: float | None = quantity(
         None, N_("Interval"), "ms", ge=0, le=86_400_000, source="B. Maurer, Fail at scale, ACM Queue 13(8), 2015",
-        about=N_("The shedding threshold applies only once the queue has been non-empty for this interval; until then, the interval "
-                 "itself is the threshold (CoDel: 100 ms, then 5 ms). Empty: the threshold always applies."))
+        about=N_("The shedding threshold applies only after the queue has been non-empty for this long. Until then, a request may stay "
+                 "queued for up to this interval. CoDel uses a 100 ms interval and a 5 ms threshold. Empty: the threshold always "
+                 "applies."))

@@ -63,7 +63,7 @@ class Slowness(Option, title=N_("Correlated slowdowns")):
         about=N_("Time from the end of one slowdown to the start of the next, exponentially distributed. Empty: no slowdowns."))
     mean_s: float = quantity(5.0, N_("Mean slowdown duration"), "s", ge=0.000_1, le=86_400)
     share: float = quantity(0.3, N_("Fraction of servers affected"), gt=0, le=1, about=N_(
-        "At least one server, chosen at random for each slowdown."))
+        "The affected servers are chosen at random for each slowdown. At least one server is always affected."))
     factor: float = quantity(3.0, N_("Slowdown factor"), ge=0.01, le=1000)
 
 

@@ -19,13 +19,14 @@ class RequestClass(Option, title=N_("Request classes")):
     name: str = Field("", title=N_("Name"), max_length=40, description=N_("Name"), json_schema_extra={"unit": "", "source": CHOSEN})
     endpoint: str | None = Field(
         None, title=N_("Endpoint"), max_length=200, exclude_if=not_, json_schema_extra={"unit": "", "source": CHOSEN, "input": "endpoint", "only_set": True},
-        description=N_("The class receives all recorded requests for this endpoint. Empty: it receives its share of the remaining "
-                       "requests."))
+        description=N_("All recorded requests for this endpoint are assigned to this class. Empty: the class gets a share of the "
+                       "requests that match no class's endpoint."))
     share: float = quantity(1.0, N_("Weight"), ge=0, le=1_000_000,
                             about=N_("This class's share of all requests, relative to the shares of the other classes."))
     demand: float = quantity(1.0, N_("Work multiplier"), ge=0.000_1, le=10_000,
                              about=N_("Multiplies the sampled service time of each request in this class."))
-    priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve higher values first."))
+    priority: int = quantity(0, N_("Priority"), ge=0, le=9, about=N_("Servers with a priority queue serve requests with a higher "
+                                                                     "priority value first."))
     group: int | None = quantity(None, N_("Route to server group"), ge=1, le=100,
                                  about=N_("Path and host routing: requests in this class go only to this server group, as numbered "
                                           "above. Empty: all servers."))

@@ -21,11 +21,11 @@ LAG, LAG_MAX = N_("Consumer lag, all partitions"), N_("records-lag-max: highest 
 LAG_AGE = N_("Age of the oldest unprocessed record")
 UNASSIGNED = N_("Partitions without a running consumer")
 OUTCOMES = {
-    "deleted_unread": N_("Records deleted by retention before a group read them"),
+    "deleted_unread": N_("Records deleted by retention before a consumer group read them"),
     "skipped": N_("Records skipped by an offset reset"),
-    "skipped_at_start": N_("Records written before a group started at the latest offset"),
-    "passed_over": N_("Records that a group skipped without processing"),
-    lag_metrics.COMPACTED: N_("Records removed by compaction before a group read them"),
+    "skipped_at_start": N_("Records skipped because a consumer group started at the latest offset"),
+    "passed_over": N_("Records that a consumer group skipped without processing"),
+    lag_metrics.COMPACTED: N_("Records removed by compaction before a consumer group read them"),
     lag_metrics.FILTERED: N_("Transaction markers and aborted records filtered out by consumers"),
     "processed": N_("Records processed, counted once per group"),
 }

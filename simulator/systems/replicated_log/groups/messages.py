@@ -26,7 +26,8 @@ Offsets = tuple[tuple[str, int], ...]
 
 
 class JoinGroup(NamedTuple):
-    """A member requests to join the next generation. poll_limit_ns: the rebalance timeout, the longest the group waits for it."""
+    """A consumer requests to join the group's next generation. poll_limit_ns: the rebalance timeout, which limits how long the group
+    waits for this consumer to rejoin."""
 
     group: str
     member: str
@@ -37,8 +38,8 @@ class JoinGroup(NamedTuple):
 
 
 class JoinGroupResponse(NamedTuple):
-    """All members have joined, or the wait has timed out. members: the subscriptions, sent only to the group leader, which assigns the
-    partitions."""
+    """Sent once all members have joined or the rebalance timeout has expired. members: each member's subscription, sent only to the
+    group leader, which assigns the partitions."""
 
     error: str
     number: int
@@ -75,14 +76,14 @@ class Heartbeat(NamedTuple):
 
 
 class HeartbeatResponse(NamedTuple):
-    """Whether the member may continue or must rejoin."""
+    """The response to a heartbeat: whether the member may keep consuming or must rejoin the group."""
 
     error: str
     number: int
 
 
 class LeaveGroup(NamedTuple):
-    """A member leaves, so the group need not wait for its session to time out."""
+    """A member announces that it is leaving, so the group does not have to wait for the member's session to time out."""
 
     group: str
     member: str
@@ -101,7 +102,8 @@ class ConsumerGroupHeartbeat(NamedTuple):
 
 
 class ConsumerGroupHeartbeatResponse(NamedTuple):
-    """The member's epoch and current assignment. The member releases all other partitions and acknowledges this."""
+    """The member's epoch and current assignment. The member must release any partition outside this assignment and confirm that it has
+    done so."""
 
     error: str
     number: int

@@ -33,7 +33,8 @@ class Consumers(Option, title=N_("Consumers")):
     records_a_poll: int = quantity(500, N_("Maximum records per poll"), ge=1, le=1_000_000, source=CONSUMER + ", max.poll.records")
     poll_limit_s: float = quantity(300.0, N_("Maximum poll interval"), "s", ge=0.001, le=86_400,
                                    source=CONSUMER + ", max.poll.interval.ms",
-                                   about=N_("A consumer that takes longer than this to process its records leaves its group."))
+                                   about=N_("If a consumer takes longer than this to process the records from one poll, it leaves its "
+                                            "group."))
     session_s: float = quantity(45.0, N_("Session timeout"), "s", ge=0.01, le=86_400, source=CONSUMER + ", session.timeout.ms")
     heartbeat_s: float = quantity(3.0, N_("Heartbeat interval"), "s", ge=0.01, le=3600, source=CONSUMER + ", heartbeat.interval.ms")
     fetch_wait_ms: float = quantity(500.0, N_("Maximum fetch wait"), "ms", ge=1, le=600_000, source=CONSUMER + ", fetch.max.wait.ms")
@@ -52,11 +53,12 @@ class Consumers(Option, title=N_("Consumers")):
 
 
 class Coordinators(Option, title=N_("Group coordinators")):
-    __doc__ = N_("The brokers that lead the partitions holding group metadata and committed offsets.")
+    __doc__ = N_("A group's coordinator is the broker that leads the partition holding the group's metadata and committed offsets.")
 
     first_wait_s: float = quantity(3.0, N_("Initial rebalance delay"), "s", ge=0, le=3600,
                                    source=COORDINATOR + ", group.initial.rebalance.delay.ms",
-                                   about=N_("Classic protocol only. The delay is extended whenever more members join during it."))
+                                   about=N_("How long a new group waits for more members before its first rebalance. The delay is "
+                                            "extended whenever more members join. Classic protocol only."))
     session_s: float = quantity(45.0, N_("Session timeout (new protocol)"), "s", ge=0.01, le=86_400,
                                 source=COORDINATOR + ", group.consumer.session.timeout.ms")
     heartbeat_s: float = quantity(5.0, N_("Heartbeat interval (new protocol)"), "s", ge=0.01, le=3600,

@@ -73,7 +73,7 @@ def read_again(world: World[Config]) -> bool:
     return history.group_history(world).counts["again"] > 0
 
 
-@sometimes(N_("A consumer leaves its group after exceeding the poll interval."), watch=("standing",))
+@sometimes(N_("A consumer leaves its group after exceeding max.poll.interval.ms."), watch=("standing",))
 def too_slow_to_stay(world: World[Config]) -> bool:
     return isinstance(world.node, ConsumerState) and world.node.standing == OUT
 

@@ -4,9 +4,9 @@ from simulator.engine.narration import ANY, Line
 from simulator.engine.words import N_
 
 STORY: dict[str, tuple[Line, ...]] = {
-    "JoinGroup": (({"groups": ANY}, N_("{src} requests to join its group, and {node} starts a rebalance.")),
+    "JoinGroup": (({"groups": ANY}, N_("{src} sends a JoinGroup request, and {node} starts a rebalance.")),
                   N_("{src} joins its group.")),
-    "JoinGroupResponse": (({"error": ""}, N_("All members have joined, and {node} receives the new generation.")),
+    "JoinGroupResponse": (({"error": ""}, N_("All members have joined, and {node} receives the group's new generation ID.")),
                           N_("{src} rejects the join request from {node}: {error}.")),
     "SyncGroup": (({"groups": ANY}, N_("{src} has assigned the partitions, and {node} sends the assignment to the members.")),
                   N_("{src} requests its assignment.")),

@@ -16,7 +16,8 @@ _designs: dict[str, "Design"] = {}
 
 COMMON_TWINS = {
     "acknowledges_before_storing": N_("All designs: a replica acknowledges a write before it is on disk."),
-    "quorum_is_not_one": N_("ABD quorums, consensus log, Dynamo: quorums are one node too small, so two quorums may not overlap."),
+    "quorum_is_not_one": N_("ABD quorums, consensus log, Dynamo: each quorum is one node too small, so two quorums might have no node "
+                            "in common."),
     "reads_without_checking": N_("Consensus log, chain: the leader (or the head of the chain) serves reads from its local state without "
                                  "contacting other replicas."),
     "missing_fence": N_("Primary-backup, chain: a replica keeps serving after its lease has expired, although it may have been replaced."),

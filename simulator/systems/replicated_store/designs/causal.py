@@ -21,12 +21,12 @@ AT_ONCE = 50
 
 
 class Causal(Option, title=N_("Vector clocks (causal)")):
-    __doc__ = N_("Each replica responds locally and propagates writes to the others. A write becomes visible only after all its "
-                 "dependencies.")
+    __doc__ = N_("Each replica serves reads and writes locally and propagates writes to the others. A write becomes visible only after "
+                 "all the writes it depends on are visible.")
 
     name: Literal["causal"] = "causal"
     gossip_ms: float = quantity(250.0, N_("Vector clock exchange interval"), "ms", ge=1, le=86_400_000, about=N_(
-        "Updates lost in transit are resent after each exchange."))
+        "How often replicas exchange vector clocks. After each exchange, they resend any updates that were lost in transit."))
 
 
 @design(

@@ -34,18 +34,18 @@ class Dynamo(Option, title=N_("Dynamo (eventual)")):
 
     name: Literal["dynamo"] = "dynamo"
     n: int = quantity(3, N_("N: replicas per key"), ge=1, le=15, source=DYNAMO + ", 6", about=N_(
-        "Each key has its own preference list of replicas; the first N own the key."))
+        "Each key has its own preference list of replicas. The first N replicas on that list store the key and are called its owners."))
     w: int = quantity(2, N_("W: write quorum"), ge=1, le=15, source=DYNAMO + ", 6")
     r: int = quantity(2, N_("R: read quorum"), ge=1, le=15, source=DYNAMO + ", 6")
     conflicts: Literal["lww", "siblings", "counter"] = quantity("lww", N_("Conflict resolution"), source=DYNAMO + ", 4.4", labels={
         "lww": N_("last write wins"), "siblings": N_("siblings (version vectors)"), "counter": N_("grow-only counter (CRDT)")},
         about=N_("How concurrent writes to the same key are reconciled."))
     fan_out: Literal["all", "quorum"] = quantity("all", N_("Send requests to"), labels={
-        "all": N_("all owners (first responses count)"), "quorum": N_("only R or W owners")}, source=DYNAMO + ", 4.5",
-        about=N_("Whether an operation goes to all owners of the key or only to W or R of them. In the second case the client picks the "
-                 "closest owners, or different ones each time if sessions roam."))
+        "all": N_("all owners (use the fastest responses)"), "quorum": N_("only R or W owners")}, source=DYNAMO + ", 4.5",
+        about=N_("Whether a request goes to all N replicas that own the key, or only to W (for a write) or R (for a read) of them. In "
+                 "the second case, the client picks the closest replicas, or different ones each time with roaming sessions."))
     sloppy: bool = quantity(True, N_("Sloppy quorum"), source=DYNAMO + ", 4.6", about=N_(
-        "Other replicas substitute for owners that do not respond, and store their writes as hints."))
+        "If a replica that owns the key does not respond, a fallback replica accepts the write in its place and stores it as a hint."))
     patience_ms: float = quantity(50.0, N_("Delay before using fallback replicas"), "ms", ge=0.1, le=3_600_000)
     handoff_ms: float | None = quantity(500.0, N_("Hinted handoff interval"), "ms", ge=1, le=86_400_000, source=DYNAMO + ", 4.6",
                                         about=N_("Empty: hinted handoff is disabled and hints are never delivered."))
@@ -215,7 +215,8 @@ class Coordinator(Client):
     copies=lambda options: options.replication.w if options.replication.conflicts == "lww" else 0,
     twins={
         "read_repair_is_missing": N_("Dynamo: read repair is skipped, so a client never updates a replica that returned a stale version."),
-        "hints_go_before_they_arrive": N_("Dynamo: a hint is deleted when it is sent, instead of when its owner acknowledges it."),
+        "hints_go_before_they_arrive": N_("Dynamo: a hint is deleted as soon as it is sent, before the target replica has acknowledged "
+                                          "it."),
     },
 )
 class DynamoReplica(Replica):

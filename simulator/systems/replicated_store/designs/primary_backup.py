@@ -18,8 +18,8 @@ from simulator.systems.replicated_store.viewed import Viewed
 
 
 class PrimaryBackup(Viewed, title=N_("Primary-backup")):
-    __doc__ = N_("The primary handles all reads and writes and replicates to the backups. If it stops responding, a master promotes a "
-                 "backup.")
+    __doc__ = N_("The primary handles all reads and writes and replicates writes to the backups. If the primary stops responding, a "
+                 "separate master node promotes a backup.")
 
     name: Literal["primary_backup"] = "primary_backup"
     acknowledge: Literal["async", "semi_sync", "sync"] = quantity("sync", N_("Acknowledge a write when"), labels={

@@ -15,8 +15,8 @@ from simulator.systems.replicated_store.log import LogReplica
 
 
 class Sequential(Elected, title=N_("Local reads (sequential)")):
-    __doc__ = N_("Writes go through the leader's log. Each replica serves reads from its local state, which may be stale but is never "
-                 "out of order.")
+    __doc__ = N_("Writes go through the leader's log. Each replica serves reads from its local state, so reads may be stale, but all "
+                 "clients see writes in the same order.")
 
     name: Literal["sequential"] = "sequential"
 
@@ -28,7 +28,8 @@ class Sequential(Elected, title=N_("Local reads (sequential)")):
     causal=lambda _options: True,
     copies=lambda options: majority(options.replicas),
     complete=lambda _options: True,
-    twins={"forgets_sessions": N_("Sequential, causal: a replica serves reads immediately, even if it is behind the client's session.")},
+    twins={"forgets_sessions": N_("Sequential, causal: a replica serves a read immediately, even if its state is older than what the "
+                                  "client has already seen.")},
 )
 class Reader(LogReplica):
     """Answers reads by itself."""

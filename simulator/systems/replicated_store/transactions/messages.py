@@ -27,7 +27,7 @@ class Written(NamedTuple):
 
 
 class AskTime(NamedTuple):
-    """A request for a timestamp for transaction `number`, later than all those issued so far."""
+    """A request for a timestamp for transaction `number`. It must be later than every timestamp issued so far."""
 
     number: int
 
@@ -66,7 +66,7 @@ class Submit(NamedTuple):
 
 
 class CanCommit(NamedTuple):
-    """2PC phase 1: a request to prepare, that is, to guarantee that the participant can commit."""
+    """2PC phase 1: the coordinator requests that the participant prepare, which guarantees that the participant can commit."""
 
     txn: Txn
     at: int

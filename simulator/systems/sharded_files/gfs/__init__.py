@@ -41,15 +41,15 @@ DESIGN = Design(
         N_("GFS: 60 s leases that are extended by heartbeats, revoked or left to expire; the primary orders mutations, and data is "
            "pushed separately along a chain."),
         N_("GFS: at-least-once record append, with padding and duplicates; writes at an offset; defined, undefined and inconsistent "
-           "regions as in table 1 of the paper."),
+           "file regions, as in table 1 of the GFS paper."),
         N_("GFS: chunk versions, incremented before each lease to detect stale replicas; lazy garbage collection of stale replicas and "
            "deleted files."),
-        N_("GFS: prioritised, throttled cloning of under-replicated chunks, using a chunk version for which no lease is granted."),
+        N_("GFS: prioritised, throttled cloning of under-replicated chunks. A chunk is cloned at a version for which no lease is granted."),
     ),
     left_out=(
         N_("GFS: snapshots, shadow masters, replication of the master's log, namespace locks, checksums and rebalancing."),
-        N_("GFS: clients cache the append location but query the master for every read; a new file is written in whole chunks from the "
-           "start."),
+        N_("GFS: location caching for reads. Here clients cache only the location for appends and query the master for every read. A "
+           "new file is written from offset 0 in whole chunks."),
         N_("GFS: network and disk contention between transfers; only clones are throttled."),
     ),
     cards={"master": ("liveness", "given", "clones")}, joins={"data_node": ChunkServer})

@@ -38,8 +38,8 @@ class Where(NamedTuple):
 
 
 class FindChunks(NamedTuple):
-    """A client request to the master. f: "create" or "delete" a file, "read" all of it, or "mutate" chunk `place` (-1: the last one).
-    failed: the chunk version with which a mutation failed, otherwise -1."""
+    """A client request to the master. f: the operation, which is "create", "delete" or "read" for a whole file, or "mutate" for chunk
+    `place` (-1: the last chunk). failed: the chunk version at which a mutation failed, or -1 if none did."""
 
     serial: int
     f: str
@@ -71,7 +71,8 @@ class DataHeld(NamedTuple):
 
 
 class Mutate(NamedTuple):
-    """A client's request to the primary to apply data that all replicas have buffered. kind: "record", or "write" at `offset`."""
+    """A client's write request to the primary, sent once all replicas have buffered the data. kind: "record" for a record append, or
+    "write" for a write at `offset`."""
 
     serial: int
     handle: int
@@ -138,7 +139,7 @@ class VersionKnown(NamedTuple):
 
 
 class GrantLease(NamedTuple):
-    """The master grants a replica a lease, making it primary until a given time on the master's clock."""
+    """The master grants a lease to a replica, which becomes the primary until the lease expires by the master's clock."""
 
     handle: int
     version: int
@@ -161,7 +162,8 @@ class LeaseRevoked(NamedTuple):
 
 
 class ChunkHeartbeat(NamedTuple):
-    """A chunkserver's heartbeat: some of its chunks as (handle, version), or all of them if `full`, and the leases it wants extended."""
+    """A chunkserver's heartbeat. It lists some of the server's chunks (all of them if `full` is set) as (handle, version) pairs, and
+    the leases to be extended."""
 
     chunks: tuple[tuple[int, int], ...]
     full: bool
@@ -170,7 +172,8 @@ class ChunkHeartbeat(NamedTuple):
 
 
 class ChunkHeartbeatReply(NamedTuple):
-    """Chunks to garbage-collect, as (handle, version), the extended leases, and whether the master needs a full chunk report."""
+    """The master's reply to a heartbeat. It lists the chunks to garbage-collect as (handle, version) pairs and the leases that were
+    extended, and may request a full chunk report."""
 
     garbage: tuple[tuple[int, int], ...]
     extended: tuple[tuple[int, int, int], ...]
@@ -193,7 +196,7 @@ class FetchChunk(NamedTuple):
 
 
 class ChunkCopy(NamedTuple):
-    """The chunk's contents, or None if that version is not here."""
+    """The chunk's contents, or None if the chunkserver does not have that version."""
 
     handle: int
     version: int

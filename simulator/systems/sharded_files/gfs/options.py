@@ -8,11 +8,11 @@ from simulator.parts.options import Option, quantity
 PAPER = "Ghemawat, Gobioff, Leung, The Google File System, SOSP 2003"
 
 TWINS = {
-    "lease_is_not_waited_out": N_("The master grants a lease while the previous one has been neither released nor allowed to expire."),
+    "lease_is_not_waited_out": N_("The master grants a new lease while the previous lease is still valid."),
     "version_is_not_raised": N_("The master grants a lease without incrementing the chunk version, so a replica that was down is not "
                                 "detected as stale."),
-    "counts_without_an_answer": N_("A new version takes effect although a replica has not acknowledged it. That replica may have the "
-                                   "version but miss later mutations."),
+    "counts_without_an_answer": N_("A new chunk version takes effect before every replica has acknowledged it. A replica may then have "
+                                   "the current version number but miss later mutations."),
     "acknowledges_before_it_stores": N_("A replica acknowledges a mutation before writing it to disk."),
 }
 
@@ -25,18 +25,18 @@ class Gfs(Option, title=N_("GFS: leases and record append")):
     chunk_mb: float = quantity(64.0, N_("Chunk size"), "MB", ge=0.01, le=100_000, source=PAPER + ", 2.5")
     lease_s: float = quantity(60.0, N_("Lease duration"), "s", ge=0.001, le=86_400, source=PAPER + ", 3.1")
     heartbeat_s: float = quantity(3.0, N_("Heartbeat interval"), "s", ge=0.001, le=3600, about=N_(
-        "The paper says only that heartbeats are sent regularly."))
+        "The GFS paper gives no value; it says only that heartbeats are sent regularly."))
     dead_after_s: float = quantity(60.0, N_("Declared dead after"), "s", ge=0.001, le=86_400,
                                    about=N_("After this long without a heartbeat, a chunkserver's replicas are considered lost."))
     upkeep_s: float = quantity(3.0, N_("Master scan interval"), "s", ge=0.001, le=3600,
-                               about=N_("The master scans for dead chunkservers, under-replicated chunks and deleted files past their "
-                                        "retention."))
+                               about=N_("How often the master scans for dead chunkservers, under-replicated chunks and deleted files "
+                                        "whose retention period has expired."))
     keep_deleted_s: float = quantity(259_200.0, N_("Deleted file retention"), "s", ge=0, le=7_776_000, source=PAPER + ", 4.4.1: three days")
     report_at_most: int = quantity(100, N_("Maximum chunks per heartbeat"), ge=1, le=100_000,
-                                   about=N_("Heartbeats report the chunks in batches, in rotation. Chunks that belong to no file are "
-                                            "garbage-collected."))
+                                   about=N_("Each heartbeat reports the next batch of the chunkserver's chunks. Reported chunks that "
+                                            "belong to no file are garbage-collected."))
     clones_at_most: int = quantity(4, N_("Concurrent clones"), ge=1, le=1000, about=N_(
-        "Cluster-wide limit, with at most one clone from each chunkserver."))
+        "A cluster-wide limit. Each chunkserver is the source of at most one clone at a time."))
     clone_mb_s: float = quantity(6.25, N_("Clone bandwidth per chunkserver"), "MB/s", ge=0.001, le=100_000,
                                  source=PAPER + ", 6.2.5: each clone at most 6.25 MB/s")
     checkpoint_after: int = quantity(50, N_("Checkpoint after"), ge=1, le=10_000,

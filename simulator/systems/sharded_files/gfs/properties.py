@@ -69,7 +69,7 @@ def one_primary(world):
     return None
 
 
-@always(N_("Durability: an acknowledged write is on the disk of every replica covered by the lease."), watch=("acknowledged",))
+@always(N_("Durability: an acknowledged write is on disk at every replica that the lease covers."), watch=("acknowledged",))
 def acknowledged_is_on_all_disks(world):
     node, past = world.node, history(world)
     if node.acknowledged is None:
@@ -109,7 +109,7 @@ def no_stale_replica(world):
             continue  # it was collected since: whoever asks is told that it is not there
         name = lacking(chunk, history(world).acknowledged.get(handle, ()))
         if name is not None:
-            return Breach(N_("{node} sent a client to {replica}, whose replica of chunk {chunk} lacks {name}."),
+            return Breach(N_("{node} directed a client to {replica}, whose replica of chunk {chunk} lacks {name}."),
                           node=node.id, replica=replica, chunk=handle, name=name)
     return None
 

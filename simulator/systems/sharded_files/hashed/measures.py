@@ -51,7 +51,7 @@ def metrics(world) -> list[tuple]:
     return [
         ("moved", N_("Shards copied to another node"), moved(world), ""),
         ("moved_share", N_("Fraction of replicas moved"), moved(world) / replicas, ""),
-        ("planned_share", N_("Fraction reassigned by the placement"), asked / replicas, ""),
+        ("planned_share", N_("Fraction of replicas reassigned"), asked / replicas, ""),
         ("least_share", N_("Minimum fraction to move"), least / replicas, ""),
         ("moved_mb", N_("Data copied"), round(total(world, "moved_mb"), 6), "MB"),
         ("balance", N_("Fullest node, relative to the mean"), balance(world), ""),

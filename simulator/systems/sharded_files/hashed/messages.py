@@ -45,15 +45,15 @@ class Members(NamedTuple):
 
 
 class MembersKnown(NamedTuple):
-    """A DataNode acknowledges the membership version and reports whether all shards it is primary for in the latest layout are in
-    place."""
+    """A DataNode acknowledges the membership version. It also reports whether migration is complete for all shards that have it as
+    their primary in the latest layout."""
 
     edition: int
     settled: int
 
 
 class Admission(NamedTuple):
-    """A node that is not in any layout requests to join the cluster."""
+    """A join request from a node that is not yet a member of the cluster."""
 
 
 class Alive(NamedTuple):
@@ -72,7 +72,8 @@ class FileRequest(NamedTuple):
 
 
 class FileReply(NamedTuple):
-    """The response to FileRequest. If ok is false, it carries a redirect and the membership it is based on."""
+    """The response to FileRequest. If ok is false, the response redirects the client to another node and includes the responding node's
+    view of the cluster membership."""
 
     serial: int
     ok: bool
@@ -122,14 +123,14 @@ class Part(NamedTuple):
 
 
 class Copied(NamedTuple):
-    """A node notifies the next primary that it has received the shard."""
+    """A node confirms to a shard's incoming primary that it has received the shard."""
 
     shard: int
     version: int
 
 
 class Fence(NamedTuple):
-    """The next primary fences the owners from earlier layouts, so that they reject writes from older epochs."""
+    """A shard's incoming primary fences the owners from earlier layouts, so that they reject writes from older epochs."""
 
     shard: int
     version: int

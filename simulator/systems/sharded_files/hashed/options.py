@@ -15,14 +15,14 @@ TWINS = {
 
 
 class Modulo(Option, title=N_("Hash mod N")):
-    __doc__ = N_("The hash modulo the number of nodes selects a node. When that number changes, nearly every shard moves.")
+    __doc__ = N_("A shard's node is given by its hash modulo N, the number of nodes. When N changes, nearly every shard moves.")
 
     name: Literal["modulo"] = "modulo"
 
 
 class Ring(Option, title=N_("Hash ring")):
-    __doc__ = N_("Consistent hashing: nodes have points on a ring, and a shard belongs to the next nodes along it. A new node takes "
-                 "shards only from its neighbours.")
+    __doc__ = N_("Consistent hashing: nodes and shards are hashed onto a ring, and a shard belongs to the next nodes clockwise. A new "
+                 "node takes shards only from its neighbours.")
 
     name: Literal["ring"] = "ring"
     points: int = quantity(100, N_("Virtual nodes per node"), ge=1, le=1000, source="Karger et al., Consistent hashing and random trees, STOC "
@@ -31,20 +31,20 @@ class Ring(Option, title=N_("Hash ring")):
 
 
 class Rendezvous(Option, title=N_("Rendezvous hashing")):
-    __doc__ = N_("Every node has a score for every shard, and the nodes with the highest scores hold it.")
+    __doc__ = N_("A hash gives each node a score for each shard. The shard is stored on the nodes with the highest scores.")
 
     name: Literal["rendezvous"] = "rendezvous"
 
 
 class Ranges(Option, title=N_("Ranges")):
-    __doc__ = N_("Ordered shards are divided into ranges at split points. A new node takes half of the widest range.")
+    __doc__ = N_("Range partitioning: each node owns a contiguous range of shards. A new node takes half of the widest range.")
 
     name: Literal["range"] = "range"
 
 
 class Jump(Option, title=N_("Jump hash")):
-    __doc__ = N_("Jump consistent hash moves as few shards as possible to a new node. If a node other than the last one in the list "
-                 "leaves, another must take its position.")
+    __doc__ = N_("Jump consistent hash moves as few shards as possible to a new node. Nodes are numbered consecutively, so if any node "
+                 "but the last leaves, another node must take over its number.")
 
     name: Literal["jump"] = "jump"
 
@@ -68,5 +68,5 @@ class Hashed(Option, title=N_("Hash sharding (no NameNode)")):
     alive_ms: float = quantity(1000.0, N_("Heartbeat interval"), "ms", ge=1, le=3_600_000)
     dead_after_s: float = quantity(30.0, N_("Declared dead after"), "s", ge=0.001, le=86_400)
     gives_up: bool = quantity(True, N_("Replace dead nodes"), about=N_(
-        "The admin node removes dead nodes from the list so that their shards are re-replicated. The number removed at once stays below "
-        "the replication factor."))
+        "The admin node removes dead nodes from the node list so that their shards are re-replicated. The number of nodes removed at "
+        "once is kept below the replication factor."))

@@ -57,7 +57,7 @@ def who_is_in_charge_has_everything(world):
     return None
 
 
-@always(N_("Durability: an acknowledged write is on the disks of all owners, and on the primary of any newer epoch."), watch=("_acknowledged",))
+@always(N_("Durability: an acknowledged write is on disk at every owner of its shard, and at the shard's primary in any later epoch."), watch=("_acknowledged",))
 def acknowledged_is_everywhere(world):
     node, past = world.node, history(world)
     if node._acknowledged is None:
@@ -74,7 +74,7 @@ def acknowledged_is_everywhere(world):
     return None
 
 
-@always(N_("Safe deletion: no node deletes a shard until another node has all its acknowledged writes."), watch=("blocks",))
+@always(N_("Safe deletion: a node deletes a shard only after another node has all acknowledged writes to that shard."), watch=("blocks",))
 def forgotten_when_others_have_it(world):
     node, past = world.node, history(world)
     if node.blocks is None or not hasattr(node, "_charge"):
@@ -87,12 +87,12 @@ def forgotten_when_others_have_it(world):
         acknowledged = past.acknowledged.get(number, {})
         others = [on_disk(world, other, number) for other in keepers(world) if other is not node and other.state != "removed"]
         if not any(shard.ready and lacking(shard, acknowledged) is None for shard in others):
-            return Breach(N_("{node} deleted shard {shard}, and no other node has all its acknowledged writes."), node=node.id, shard=number)
+            return Breach(N_("{node} deleted shard {shard}, although no other node has all acknowledged writes to that shard."), node=node.id, shard=number)
     return None
 
 
-@always(N_("One membership change at a time: until a rebalance completes, no node is added, and fewer nodes are replaced than there are "
-           "replicas (one, with a single replica)."), watch=("membership",))
+@always(N_("One membership change at a time: no node is added during a rebalance, and the number of nodes being replaced stays below "
+           "the replication factor (or at most one, if that factor is 1)."), watch=("membership",))
 def one_change_at_a_time(world):
     node = world.node
     if node.role != "administrator":

@@ -67,8 +67,9 @@ DESIGN = Design(
         N_("HDFS: hflush, truncate and replacement of a failed pipeline node; an append always starts a new block."),
         N_("HDFS: the fsimage. Here the whole edit log is replayed instantly."),
         N_("HDFS: ZooKeeper. Here the JournalNodes report whether the active NameNode is reachable."),
-        N_("HDFS: a deposed NameNode may serve reads until it notices; real HDFS would power it off if possible (STONITH)."),
-        N_("HDFS: load, storage types and maintenance states in block placement; erasure coding; federation; snapshots."),
+        N_("HDFS: fencing by powering off the old NameNode (STONITH). Here a deposed NameNode may serve reads until it learns of the "
+           "failover."),
+        N_("HDFS: block placement that considers node load, storage types and maintenance states; erasure coding; federation; snapshots."),
         N_("HDFS: here the balancer is part of the NameNode, not a separate program, and its bandwidth has no separate limit."),
         N_("HDFS: block recovery after a writer fails. Here the unfinished block is dropped when the lease expires."),
         N_("HDFS: missed heartbeats are detected as soon as the timeout expires, not by a periodic check."),

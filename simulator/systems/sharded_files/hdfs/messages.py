@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 
 class Heartbeat(NamedTuple):
-    """A DataNode's heartbeat. streams: replica transfers in progress. serial: the number of reports it has sent."""
+    """A DataNode's heartbeat. streams: replica transfers in progress. serial: the number of reports the DataNode has sent."""
 
     used_mb: float
     capacity_mb: float
@@ -23,8 +23,8 @@ class Transfer(NamedTuple):
 
 
 class Commands(NamedTuple):
-    """The NameNode's reply to a heartbeat, sent when it has commands. register: send a full block report. order_ns: when the command
-    was issued; a command that arrives after a newer one is ignored."""
+    """The NameNode's reply to a heartbeat, sent only when it has commands for the DataNode. register: the DataNode must send a full
+    block report. order_ns: when the command was issued; a command that arrives after a newer one is ignored."""
 
     epoch: int
     order_ns: int
@@ -66,7 +66,8 @@ class BlockDeleted(NamedTuple):
 
 
 class BadBlock(NamedTuple):
-    """Reports a replica on this node that fails its checksums. Sent by a client that read it or a node that received it."""
+    """Reports that the replica on the named node failed checksum verification. Sent by a client that read the replica or a node that
+    received a copy of it."""
 
     block: int
     gen: int
@@ -149,7 +150,7 @@ class GetBlockLocations(NamedTuple):
 
 
 class Done(NamedTuple):
-    """The change is in the edit log."""
+    """The NameNode confirms that the change has been written to the edit log."""
 
     request: int
 
@@ -211,7 +212,8 @@ class Packet(NamedTuple):
 
 
 class PacketAck(NamedTuple):
-    """This node and all downstream nodes have the packet; otherwise `bad` is the first node that does not."""
+    """Acknowledges that this node and all downstream nodes have the packet. If the pipeline failed, `bad` names the first node that
+    does not have it."""
 
     block: int
     gen: int
@@ -228,7 +230,7 @@ class ReadBlock(NamedTuple):
 
 
 class BlockData(NamedTuple):
-    """The data, with the checksums computed when it was written. sound: whether they match."""
+    """A block's data, with the checksums computed when it was written. sound: whether the data matches the checksums."""
 
     request: int
     block: int
@@ -275,7 +277,8 @@ class NewEpoch(NamedTuple):
 
 
 class Promised(NamedTuple):
-    """The JournalNode will reject older epochs. It has `txid` entries, the last from epoch `wrote`; `safe` of them are on a majority."""
+    """The JournalNode promises to reject older epochs. txid: the number of entries it has. wrote: the epoch of its last entry. safe:
+    how many entries are stored on a majority."""
 
     epoch: int
     txid: int
@@ -284,13 +287,13 @@ class Promised(NamedTuple):
 
 
 class Fenced(NamedTuple):
-    """Rejected: a higher epoch has been promised."""
+    """The JournalNode rejects the request because it has already promised a higher epoch."""
 
     epoch: int
 
 
 class JournalEdits(NamedTuple):
-    """Edit log entries after position `first`. safe: how many are on a majority."""
+    """Edit log entries after position `first`. safe: how many entries of the log are stored on a majority of the JournalNodes."""
 
     epoch: int
     first: int

@@ -28,13 +28,15 @@ class DefaultPlacement(Option, title=N_("HDFS default")):
 
 
 class RandomPlacement(Option, title=N_("Random")):
-    __doc__ = N_("Random nodes in at least two racks. With many blocks, nearly every group of nodes holds all replicas of some block.")
+    __doc__ = N_("Replicas go to random nodes in at least two racks. With many blocks, nearly every possible group of nodes holds all "
+                 "replicas of some block, so losing that group loses data.")
 
     name: Literal["random"] = "random"
 
 
 class CopysetPlacement(Option, title=N_("Copysets")):
-    __doc__ = N_("Each block is placed on one of a few fixed groups of nodes. Losing a whole group at once is rare, but loses more data.")
+    __doc__ = N_("Each block is placed on one of a few fixed groups of nodes (copysets). Data is lost less often, because a whole group "
+                 "must fail at once, but each such failure loses more blocks.")
 
     name: Literal["copysets"] = "copysets"
     scatter_width: int = quantity(4, N_("Scatter width"), ge=1, le=1000, source=CIDON, about=N_(
@@ -53,31 +55,35 @@ class Hdfs(Option, title=N_("HDFS: NameNode and blocks")):
                                  json_schema_extra={"unit": "", "source": XML + "dfs.block.replicator.classname"})
     block_mb: float = quantity(128.0, N_("Block size"), "MB", ge=0.01, le=100_000, source=XML + "dfs.blocksize: 128 MB")
     packets: int = quantity(2, N_("Packets per block"), ge=1, le=64, about=N_(
-        "HDFS sends 64 kB packets. Here a block is sent in this many packets, with proportional transfer times."))
+        "HDFS sends 64 kB packets. Here a block is split into this many packets, and each packet's transfer time is proportional to its "
+        "size."))
     heartbeat_s: float = quantity(3.0, N_("Heartbeat interval"), "s", ge=0.001, le=3600, source=XML + "dfs.heartbeat.interval: 3 s")
     recheck_s: float = quantity(300.0, N_("Recheck interval"), "s", ge=0, le=86_400, source=XML + "dfs.namenode.heartbeat.recheck-interval: 300 s",
-                                about=N_("A DataNode is declared dead if it sends no heartbeat for twice this interval plus ten "
-                                         "heartbeat intervals."))
+                                about=N_("A DataNode is declared dead after sending no heartbeat for 2 × this interval + 10 × the "
+                                         "heartbeat interval."))
     stale_s: float = quantity(30.0, N_("Stale after"), "s", ge=0.001, le=86_400, source=XML + "dfs.namenode.stale.datanode.interval: 30 s")
     heartbeats: Literal["single", "aggregated"] = quantity(
         "single", N_("Heartbeat simulation"), labels={"single": N_("Individual messages"), "aggregated": N_("Computed when nothing has changed")},
-        about=N_("Computed: an idle DataNode sends no messages, and the NameNode calculates when each heartbeat would have arrived. "
-                 "This requires a constant network delay and no clock drift; the result is the same."))
+        about=N_("With computed heartbeats, an idle DataNode sends no messages; the NameNode calculates when each heartbeat would have "
+                 "arrived. The result is the same as with real heartbeats, but the network delay must be constant and clocks must not "
+                 "drift."))
     report_s: float = quantity(21_600.0, N_("Full block report interval"), "s", ge=0.01, le=7_776_000, source=XML + "dfs.blockreport.intervalMsec: 6 h")
     monitor_s: float = quantity(3.0, N_("Re-replication check interval"), "s", ge=0.001, le=3600,
                                 source=XML + "dfs.namenode.redundancy.interval.seconds: 3 s")
     work_multiplier: int = quantity(2, N_("Re-replications per check, per live node"), ge=1, le=1000,
                                     source=XML + "dfs.namenode.replication.work.multiplier.per.iteration: 2")
     max_streams: int = quantity(2, N_("Replication streams per node"), ge=1, le=1000, source=XML + "dfs.namenode.replication.max-streams: 2")
-    hard_streams: int = quantity(4, N_("Streams per node for last-replica blocks"), ge=1, le=1000,
+    hard_streams: int = quantity(4, N_("Stream limit for blocks with one replica left"), ge=1, le=1000,
                                  source=XML + "dfs.namenode.replication.max-streams-hard-limit: 4")
     pending_s: float = quantity(300.0, N_("Re-replication timeout"), "s", ge=0.01, le=86_400,
                                 source=XML + "dfs.namenode.reconstruction.pending.timeout-sec: 300 s")
     safe_share: float = quantity(0.999, N_("Safe mode threshold"), ge=0, le=1, source=XML + "dfs.namenode.safemode.threshold-pct: 0.999",
-                                 about=N_("The fraction of blocks that must have at least one reported replica."))
+                                 about=N_("The fraction of blocks that must have at least one reported replica before the NameNode can "
+                                          "leave safe mode."))
     safe_extension_s: float = quantity(30.0, N_("Safe mode extension"), "s", ge=0, le=86_400, source=XML + "dfs.namenode.safemode.extension: 30 s")
     balancer_share: float = quantity(0.1, N_("Balancer threshold"), ge=0.001, le=1, source=N_("HDFS commands guide, balancer -threshold: 10 %"),
-                                     about=N_("How far a node's disk usage may deviate from the cluster average."))
+                                     about=N_("How far a node's disk usage may deviate from the cluster average and still count as "
+                                              "balanced."))
     lease_s: float = quantity(60.0, N_("Writer lease duration"), "s", ge=0.01, le=86_400, source=N_("HDFS lease soft limit: 60 s"))
     standby: bool = quantity(False, N_("Standby NameNode"), about=N_("Adds a second NameNode and three JournalNodes that store the "
                                                                       "edit log."))

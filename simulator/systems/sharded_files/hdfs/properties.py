@@ -8,7 +8,7 @@ from simulator.systems.sharded_files.hdfs.history import past, told
 CHANGES = ("create", "write", "append", "delete")
 
 
-@always(N_("Durability: no acknowledged block is lost while the number of failed nodes is below its replica count."), watch=("_news", "health", "operations"))
+@always(N_("Durability: an acknowledged block is not lost as long as fewer nodes fail than the block has replicas."), watch=("_news", "health", "operations"))
 def nothing_acknowledged_is_lost(world):
     """Failed: removed, or damaged by an Action. Crashed nodes come back with their disks."""
     found, node = told(world), world.node
@@ -67,7 +67,7 @@ def damage_does_not_spread(world):
     return None
 
 
-@always(N_("Rack awareness: once placed, a block's replicas span two racks."), watch=("under_replicated", "replicating", "blocks", "safe_mode"))
+@always(N_("Rack awareness: once placed, a block's replicas span at least two racks."), watch=("under_replicated", "replicating", "blocks", "safe_mode"))
 def rack_rule(world):
     """Settled: the name node wants nothing about it done. Looked at where blocks are few."""
     node = world.node
@@ -127,7 +127,7 @@ def acknowledged_files_are_there(world):
     if operation is None or operation.outcome != "fail" or operation.result != "no file":
         return None
     if operation.f in ("read", "append") and found.of.get(operation.key):
-        return Breach(N_('{client} got "not found" for {file}, which had been acknowledged'), client=world.node.id, file=operation.key)
+        return Breach(N_("{client} got \"not found\" for {file}, although the file's creation had been acknowledged"), client=world.node.id, file=operation.key)
     return None
 
 

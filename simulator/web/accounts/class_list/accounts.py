@@ -19,8 +19,8 @@ def read(file: BinaryIO) -> ClassList:
     differing = [person.line for person, (_name, email) in existing.items()
                  if email and person.email and email.lower() != person.email.lower()]
     if differing:
-        sentence = N_("On these lines, the username belongs to an existing account with a different e-mail address, which was not "
-                      "changed: {lines}.")
+        sentence = N_("On these lines, the username belongs to an existing account with a different e-mail address: {lines}. The "
+                      "existing addresses were not changed.")
         listed.notes.append(Phrase(sentence, lines=line_numbers(sorted(differing))))
     return ClassList((person._replace(known=existing[person][0]) if person in existing else person for person in listed), listed.notes)
 

@@ -70,7 +70,7 @@ def _with_address_column(header: Header, lines: list[str]) -> Header:
     indices = [index for index, (title, *values) in enumerate(zip_longest(header.titles[:COLUMNS_SEARCHED], *sample, fillvalue=""))
                if index < len(header.titles) and index not in taken and not about_another_person(title) and _are_addresses(values)]
     if len(indices) > 1:
-        sentence = N_("Several columns contain e-mail addresses: {titles}. Name the students' column “email”.")
+        sentence = N_("Several columns contain e-mail addresses: {titles}. Rename the column with the students' addresses to “email”.")
         raise Mistake("file", Phrase(sentence, titles=_listed([header.titles[index] for index in indices])))
     if not indices:
         return header

@@ -27,7 +27,7 @@ refinements.set("architecture", ({ t_ns, nodes }, trace) => {
   return {
     nodes: () => sampled,
     in_progress: () => sampled.reduce((sum, { fields }) => sum + (fields.kind === "clients" ? fields.waiting : 0), 0),
-    fields_note: () => t("Cores, threads, environments and queues are from the latest sample; all other fields are as of {time}.", { time: time() }),
+    fields_note: () => t("The figures for cores, threads, execution environments and queues come from the latest sample. All other fields show the state at {time}.", { time: time() }),
   };
 });
 
@@ -129,7 +129,7 @@ export function headline({ nodes, t_ns }, store) {
   ].filter(Boolean);
   if (!first) return lines;
   const why = [t("queueing"), t("working"), t("network time"), t("failed attempts")][first.most];
-  return [...lines, { key: "slowest", title: t("largest latency share"), value: `${names[first.part].replaceAll("_", " ")}, ${percent(first.share)}`, tone: first.most === 0 || first.most === 3 ? "warn" : "", hint: why }];
+  return [...lines, { key: "slowest", title: t("largest share of latency"), value: `${names[first.part].replaceAll("_", " ")}, ${percent(first.share)}`, tone: first.most === 0 || first.most === 3 ? "warn" : "", hint: why }];
 }
 
 const Outcome = new LazyModule(() => import("./results.js")).component("Outcome");

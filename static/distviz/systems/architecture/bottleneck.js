@@ -93,15 +93,15 @@ function limit({ component, resource }) {
   const values = { component: displayName(component.name) };
   const facts = {
     concurrency: () => t("{component} is at its concurrency limit and is throttling calls", values),
-    account: () => t("the account concurrency limit is exhausted, mostly by {component}, and calls are being throttled", values),
-    scaling: () => t("{component} cannot scale fast enough and is throttling calls", values),
+    account: () => t("the account concurrency limit has been reached, with {component} using the largest share, and invocations are being throttled", values),
+    scaling: () => t("{component} cannot scale fast enough and is throttling invocations", values),
     rate_limit: () => t("{component} has hit a rate limit and is throttling calls", values),
     connections: () => t("{component} is out of connections and is rejecting calls", values),
     threads: () => t("{component} is out of threads and is rejecting calls", values),
     memory: () => t("{component} is out of memory and is rejecting calls", values),
     streams: () => t("{component} is at its stream limit and is rejecting calls", values),
     slow: () => t("{component} is too slow, so calls time out", values),
-    network: () => t("network delay to {component} makes calls time out", values),
+    network: () => t("calls are timing out because of network delay to {component}", values),
     errors: () => t("calls fail at {component}", values),
     cores: () => t("{component} is saturated and is rejecting calls", values),
   };

@@ -35,7 +35,7 @@ export function headline({ nodes, gauges }) {
   const { all } = fleetOf(nodes);
   const { connected, dropped } = gauges;
   return [
-    { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? writeAge(gauges.age) : t("unknown"), hint: t("Age of the newest reading that the region has from a device.") },
+    { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? writeAge(gauges.age) : t("unknown"), hint: t("The age of the latest reading that the region has received from a device.") },
     { key: "connected", title: t("connected"), value: t("{done} of {all}", { done: number(connected), all: number(all) }), tone: connected < all ? "warn" : "" },
     { key: "dropped", title: t("readings dropped"), value: number(dropped), tone: dropped > 0 ? "bad" : "" },
   ];
@@ -51,9 +51,9 @@ export function adapt(kernel) {
     cutWords,
     signs: () => [...signs(), ...kernel.signs().slice(1)],
     hands: () => ({ ...kernel.hands(), signs: [
-      t("Data age is the age of the newest reading that the region has from a device. A reading in flight is marked with its own age."),
+      t("Data age is the age of the latest reading that the region has received from a device. A reading in transit shows the time since it was taken."),
       t("With many devices, each node represents a batch, and data ages are estimated from a sample."),
-      t("A thicker uplink has more bandwidth."), ...kernel.hands().signs,
+      t("The thicker an uplink's line, the higher its bandwidth."), ...kernel.hands().signs,
     ] }),
     metrics: (system) => kernel.metrics(system, { age: writeAge, oldest: writeAge }).map((metric) => (["operations", "latency"].includes(metric.key) ? { ...metric, in: hasTasks } : metric)),
     measures: (summaries, system) => ranked(kernel.measures(summaries, system), summaries),
@@ -78,7 +78,7 @@ function signs() {
     [sign({ grade: 0 }), t("device with fresh data")], [sign({ grade: 1 }), t("slightly stale data")], [sign({ grade: 2 }), t("stale data")],
     [sign({ grade: 3 }), t("very stale data")], [sign({ grade: 0, hollow: true }), t("not connected")], [sign({ grade: 0, update: "installing" }), t("installing")],
     [sign({ grade: 0, update: "updated" }), t("updated")], [sign({ grade: 0, update: "broken" }), t("broken by the update")],
-    [(context, theme) => drawTaskTier(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where the last task ran: bar for the device, one chevron for the edge, two for the cloud")],
+    [(context, theme) => drawTaskTier(new CanvasPen(context, theme), 10, 10, 8, "edge"), t("where the last task ran: a bar means on the device, one chevron at the edge site, two chevrons in the cloud")],
   ];
 }
 
@@ -99,5 +99,5 @@ export const fieldLabels = () => ({
   healthy: t("healthy"), installing: t("installing"), knocking: t("queued CONNECTs"), offline: t("presumed offline"),
   place: t("last task ran on"), queued: t("queued messages"), readings: t("readings"), rollout: t("rollout"), setpoint: t("setpoint"),
   site: t("site"), spool: t("spool"), starts: t("starts"), twice: t("delivered twice"), updated: t("updated"), uplink: t("uplink"),
-  uplink_kb_s: t("uplink (kB/s)"), wave: t("wave"), waves: t("waves"), wills: t("last wills"),
+  uplink_kb_s: t("uplink (kB/s)"), wave: t("wave"), waves: t("waves"), wills: t("will messages"),
 });

@@ -25,7 +25,7 @@ export function packetOf({ kind, title, body }) {
   const subject = topic.split("/")[0];
   const flags = `QoS ${body.qos}${body.qos ? ` #${body.packet}` : ""}${body.dup ? " DUP" : ""}`;
   if (subject === "reading") return { name: `${name} ${flags}`, sort: "reading", made_ns: payload.made_ns };
-  return payload.online === false ? { name: t("last will: {topic}", { topic }), sort: "will" } : { name: `${name} ${topic}`, sort: "news" };
+  return payload.online === false ? { name: t("will message: {topic}", { topic }), sort: "will" } : { name: `${name} ${topic}`, sort: "news" };
 }
 
 export class Packets extends Couriers {

@@ -70,7 +70,7 @@ function losses({ sites, region }, { gauges, store, run, t_ns }) {
     const spool = tn("the spool of {nodes} is full", "the spools of {nodes} are full", full.length, { nodes: named(full) });
     return count > 0 ? finding(FAILED, [spool, dropped].join(t("; ")), { label }) : degraded(spool);
   }
-  if (rose("dropped_at_region")) return finding(FAILED, [t("the region's queue for the cloud has overflowed"), dropped].join(t("; ")), { label });
+  if (rose("dropped_at_region")) return finding(FAILED, [t("the region's queue of messages for the cloud has overflowed"), dropped].join(t("; ")), { label });
   if (count > 0) return rose("dropped") ? finding(FAILED, dropped, { label }) : degraded(dropped);
   const { dropped: messages } = region.fields;
   return gauges.down === undefined && messages > 0 && degraded(tn("the region has dropped {count} message", "the region has dropped {count} messages", messages, { count: number(messages) }));
@@ -101,7 +101,7 @@ function value({ sites, cloud }) {
   const conflicted = holders.filter((node) => valuesOf(node).length > 1);
   const values = listed([...new Set(holders.flatMap(valuesOf))].map((held) => three(held)));
   if (conflicted.length) return degraded(t("there are conflicting values ({values}) at {nodes}", { values, nodes: named(conflicted) }));
-  return new Set(holders.flatMap(valuesOf)).size > 1 && degraded(t("replicas of the shared value hold {values}", { values }));
+  return new Set(holders.flatMap(valuesOf)).size > 1 && degraded(t("replicas of the shared value have diverged: {values}", { values }));
 }
 
 function duplicates(_, { gauges }) {

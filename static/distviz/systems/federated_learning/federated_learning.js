@@ -137,8 +137,8 @@ export function headline({ nodes, gauges }) {
 /** See stage/adapters.js. */
 export function adapt(kernel) {
   const hands = () => ({ ...kernel.hands(), signs: [
-    t("The bars on a client show its examples of each digit from 0 to 9. The ten images on the server show which pixels count in favour of each digit."),
-    t("Each arrow is an update, projected onto a plane in which most updates point right. Its length is the square root of the update's norm. Dashed arrows are updates that the server ignored."),
+    t("The bars on a client show how many training examples it has of each digit from 0 to 9. The ten images on the server show the model's weights: which pixels count as evidence for each digit."),
+    t("Each arrow is a client's update, projected onto a plane so that most updates point to the right. An arrow's length shows the square root of the update's norm. Dashed arrows are updates that the server ignored."),
     ...kernel.hands().signs,
   ] });
   const signs = () => [[(context, theme) => disc(context, 10, 10, 5, theme.ok, "", theme), t("a message in flight")], ...kernel.signs().slice(1)];

@@ -24,13 +24,13 @@ export function datasetText({ labels = [] }) {
   const main = mainDigits(labels);
   const digits = (main.length ? main : labels.flatMap((held, digit) => (held ? [digit] : []))).join(t(", "));
   if (main.length) return t("{count} examples, mostly {digits}", { count, digits });
-  return labels.every(Boolean) ? t("{count} examples of all digits", { count }) : t("{count} examples of {digits}", { count, digits });
+  return labels.every(Boolean) ? t("{count} examples covering all digits", { count }) : t("{count} examples of {digits}", { count, digits });
 }
 
 /** An update's norm, direction and weight in the aggregate. */
 export function updateText({ x, y, norm, weight }) {
   const angle = number((Math.abs(Math.atan2(y, x)) * 180) / Math.PI);
-  return t("norm {length}, {angle}° from the majority, {share} of the step", { length: three(norm), angle, share: percent(weight) });
+  return t("norm {length}, {angle}° from the majority direction, {share} of the aggregated update", { length: three(norm), angle, share: percent(weight) });
 }
 
 /** The server's activity. */

@@ -77,7 +77,7 @@ function nameWeakest(context, [x, y], other, plot, theme) {
   const behind = x < plot.x + plot.width - 90;
   if (low && y - other < 24) return;
   const down = low ? -10 : behind ? 5 : 17;
-  new CanvasPen(context, theme).text(x + (behind ? 9 : 0), y + down, t("weakest digit"), { size: 11, colour: theme.ink3, align: behind ? "left" : "right", halo: theme.surface });
+  new CanvasPen(context, theme).text(x + (behind ? 9 : 0), y + down, t("worst digit"), { size: 11, colour: theme.ink3, align: behind ? "left" : "right", halo: theme.surface });
 }
 
 /** One bar per digit for its test accuracy. */

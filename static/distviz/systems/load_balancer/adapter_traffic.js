@@ -74,7 +74,7 @@ export const traffic = {
   verdict,
   standing: statusLine,
   figures,
-  note: () => t("★ best in its row; percentages are relative to the first lane. All lanes use the same seed, arrivals, service times and actions. Each lane is a single run, so small differences may be noise."),
+  note: () => t("★ marks the best value in each row; percentages are relative to the first configuration. All configurations use the same seed, arrivals, service times and actions. Each is run only once, so small differences may be noise."),
   signs: () => [
     ["out", t("a request in flight, outcome not yet known")],
     ["home", t("a response on its way back")],
@@ -86,8 +86,8 @@ export const traffic = {
   ],
   hands: () => ({
     signs: [
-      t("Requests that move too fast to see are shown as faint slow-motion trails. At high rates, only a sample is shown."),
-      t("All queues in a view share one scale, which switches to a square-root scale when a queue gets long."),
+      t("Requests that move too fast to see are shown as faint slow-motion trails. At high request rates, only a sample of the requests is shown."),
+      t("All queues in a view are drawn to the same scale. When a queue gets long, the view switches to a square-root scale."),
     ],
     hands: [
       t("Click: select a node or a request."),

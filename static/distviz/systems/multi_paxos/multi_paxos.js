@@ -10,7 +10,7 @@ const findings = leaderFindings({
   voters: (servers) => servers,
   used: ({ log = {}, accepted = {}, floor }) => floor > 0 || Object.keys(log).length + Object.keys(accepted).length > 0,
   numbered: (node, ballot) => t("{node} (ballot {ballot})", { node, ballot }),
-  contested: (ballot) => finding(OUTAGE, t("no server completes phase 1, and ballots have reached {ballot}", { ballot }), { label: t("Livelock") }),
+  contested: (ballot) => finding(OUTAGE, t("no server completes phase 1, and the ballot number has reached {ballot}", { ballot }), { label: t("Livelock") }),
 });
 
 /** See stage/adapters.js. */

@@ -35,7 +35,7 @@ function blocked(active, nodes, cut, config) {
 function duel(active) {
   const rivals = active.filter(({ fields }) => fields.tries >= DUEL_FROM && fields.refused >= DUEL_FROM - 1);
   const values = { nodes: named(rivals), ballot: number(Math.max(...rivals.map(({ fields }) => fields.number))) };
-  return rivals.length > 1 && finding(OUTAGE, t("{nodes} keep preempting each other; no value has been learned by ballot {ballot}", values), { label: t("Livelock") });
+  return rivals.length > 1 && finding(OUTAGE, t("{nodes} keep preempting each other; the ballot number has reached {ballot} and no value has been learned", values), { label: t("Livelock") });
 }
 
 /** See stage/adapters.js. */

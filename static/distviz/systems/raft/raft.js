@@ -17,7 +17,7 @@ const findings = leaderFindings({
   voters,
   used: ({ log, snapshot }) => log?.length > 0 || snapshot?.last_index > 0,
   numbered: (node, term) => t("{node} (term {term})", { node, term }),
-  contested: (term) => finding(OUTAGE, t("elections keep failing, and term {term} has no leader either", { term }), { label: t("No leader") }),
+  contested: (term) => finding(OUTAGE, t("elections keep failing, and there is still no leader in term {term}", { term }), { label: t("No leader") }),
 });
 
 /** See stage/adapters.js. */

@@ -90,7 +90,7 @@ export function headline({ nodes, gauges }) {
   if (!partitionsOf(nodes).length) return [];
   const counted = (key, title, tone, least = 0) => (Number.isFinite(gauges[key]) ? [{ key, title, value: number(gauges[key]), tone: gauges[key] > least ? tone : "" }] : []);
   return [
-    ...counted("offline", t("offline partitions"), "bad").map((line) => ({ ...line, hint: t("As seen by the controller: a crashed leader is counted only once it is fenced.") })),
+    ...counted("offline", t("offline partitions"), "bad").map((line) => ({ ...line, hint: t("This is the controller's view: the controller treats a crashed leader as alive until it fences that broker.") })),
     ...counted("under_replicated", t("under-replicated"), "warn"),
     ...counted("lag", t("consumer lag"), "warn", HIGH_LAG),
     ...(gauges.lag > HIGH_LAG && gauges.lag_gone_in !== 0 ? [{ key: "lag_gone_in", title: t("caught up"), value: prospect(gauges.lag_gone_in), tone: "" }] : []),

@@ -63,7 +63,7 @@ function consumerFindings({ frame, store }) {
     .filter((group) => !consumers.some(({ state, fields }) => state === "up" && fields.group === group));
   const rebalancing = groupsOf(frame.nodes).find(({ phase, generation }) => /Rebalance$/.test(phase) && generation > (phase === "PreparingRebalance" ? 0 : 1));
   return [
-    dead.length > 0 && finding(consumers.some(({ state }) => state === "up") ? FAILED : OUTAGE, t("no consumer of {group} is running", { group: dead[0] || t("the topic") })),
+    dead.length > 0 && finding(consumers.some(({ state }) => state === "up") ? FAILED : OUTAGE, t("{group} has no running consumer", { group: dead[0] || t("the topic") })),
     consumers.length > 0 && frame.gauges.lag > 0 && (dead.length > 0 || isBehind(store, frame)) && finding(DEGRADED, lagText(store, frame)),
     !dead.length && rebalancing && finding(DEGRADED, t("{group} is rebalancing", { group: rebalancing.name })),
   ];

@@ -39,7 +39,7 @@ function Staleness({ lane, named }) {
       </svg>
     </div>
     <p class="chart-legend staleness-said"><span>${at === null ? t("{missed} of {reads} reads were stale; theory predicts {predicted}.", { missed: number(told.missed), reads: number(told.reads), predicted: number(told.predicted, 1) }) : words}</span></p>
-    <p class="quiet-text small">${t("Dots: measured values with 95 % confidence intervals. Dashed: the WARS model (Bailis et al., 2012), computed only from the four message delays. Newer writes in flight make reads fresher than the model predicts.")}</p>
+    <p class="quiet-text small">${t("Dots: measured values with 95 % confidence intervals. Dashed line: the WARS model (Bailis et al., 2012), computed only from the delays of write, acknowledgement, read and response messages. A read may also see a newer write that is still in flight, so stale reads can be rarer than the model predicts.")}</p>
   </figure>`;
 }
 

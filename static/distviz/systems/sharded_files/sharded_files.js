@@ -190,7 +190,7 @@ function movedLine(frame, store) {
   if (gauge === null && !told.count) return [];
   const value = t("{count} ({share})", { count: number(told.count), share: percent(told.share, 1) });
   return [{ key: "moved", title: t("moved"), value, tone: "moved", hint: t("Blocks with a marked corner have moved since the last membership change.") },
-    ...(gauge === null || told.least === null ? [] : [{ key: "least", title: t("minimum"), value: percent(told.least, 1), hint: t("The smallest fraction that must move to balance the nodes.") }])];
+    ...(gauge === null || told.least === null ? [] : [{ key: "least", title: t("minimum"), value: percent(told.least, 1), hint: t("The smallest fraction of the data that must move to balance the nodes.") }])];
 }
 
 function finite(value) {

@@ -125,5 +125,5 @@ export function nextStepHint({ parts }) {
   if (idle) return t("“{name}” has no target yet. Drag from it to another component, or select it and click “Connect to…”.", { name: idle.name });
   const reached = new Set(parts.flatMap((component) => calleesOf(component, parts)));
   const alone = parts.find((component) => component.kind !== "clients" && !reached.has(component.name));
-  return alone ? t("“{name}” has no callers yet. Drag to it from a component that should call it.", { name: alone.name }) : "";
+  return alone ? t("“{name}” has no callers yet. To add one, drag from the calling component to this one.", { name: alone.name }) : "";
 }

@@ -55,15 +55,15 @@ function dropped({ balancer }) {
 }
 
 function lost({ balancer }) {
-  return t("{balancer} was down when the request arrived, or crashed while it was in flight.", { balancer: `balancer-${balancer}` });
+  return t("{balancer} was down when the request arrived, or crashed while the request was in flight.", { balancer: `balancer-${balancer}` });
 }
 
 function cancelled() {
-  return t("Cancelled in favour of another attempt, which then failed.");
+  return t("This attempt was cancelled in favour of another attempt at the same request, which then failed.");
 }
 
 function unfinished() {
-  return t("Still in flight at the end of the trace received so far.");
+  return t("This request is still in flight at the end of the data loaded so far.");
 }
 
 /** Where a request was, `offset` ns after it was sent. */

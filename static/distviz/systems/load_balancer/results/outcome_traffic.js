@@ -70,9 +70,9 @@ function Numbers({ summary }) {
 function Proof({ run, summary }) {
   const { little } = summary;
   const values = { span: span(summary.span_s * 1e9), warm_up: span(summary.warm_up_s * 1e9), count: number(summary.latency_ms.count) };
-  const measured = summary.warm_up_s ? t("Measured over {span} after a warm-up of {warm_up}, from {count} responses.", values) : t("Measured over {span}, from {count} responses.", values);
+  const measured = summary.warm_up_s ? t("Based on {count} responses, measured over {span} after a warm-up of {warm_up}.", values) : t("Based on {count} responses, measured over {span}.", values);
   const balance = little?.lambda_per_s > 0
-    ? t("Little's law: {l} requests in the system = {rate}/s × {wait}; the two sides differ by {error}.", {
+    ? t("Little's law: {l} requests in the system = {rate}/s × {wait}; the two sides of the equation differ by {error}.", {
       l: three(little.l), rate: three(little.lambda_per_s), wait: span(little.w_s * 1e9), error: percent(little.error, 2),
     })
     : "";
