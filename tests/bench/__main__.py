@@ -12,7 +12,7 @@ def main(names: list[str]) -> int:
     found = [module.name for module in iter_modules(tests.bench.__path__) if not module.name.startswith("_")]
     unknown = [name for name in names if name not in found]
     if unknown:
-        print(f"There is no bench {', '.join(unknown)}; there are: {', '.join(found)}.")
+        print(f"Unknown benchmark: {', '.join(unknown)}. Available: {', '.join(found)}.")
         return 1
     for name in names or [name for name in found if not name.startswith("browser")]:
         module = import_module(f"tests.bench.{name}")

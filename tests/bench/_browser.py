@@ -1,4 +1,4 @@
-"""Starts Chromium for the benchmarks in a browser, with the whole product or with a server of static files."""
+"""Starts Chromium for the browser benchmarks, against the full stack or a static file server."""
 
 import os
 import tempfile
@@ -17,7 +17,7 @@ FRAMES = 120
 ARGUMENTS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
              "--disable-component-update", "--disable-sync"]
 
-PLAYED = """frames => new Promise((done) => {
+TIME_FRAMES = """frames => new Promise((done) => {
     const began = performance.now();
     let [left, before, worst] = [frames, began, 0];
     const next = (now) => {
@@ -31,7 +31,7 @@ PLAYED = """frames => new Promise((done) => {
 
 @contextmanager
 def _page(**options) -> Iterator[Page]:
-    """A page in a new Chromium. An error in it fails the benchmark, since its figures would mean nothing."""
+    """A page in a new Chromium. A page error fails the benchmark, since it invalidates the measurements."""
     path, errors = chromium.find(), []
     if path is None:
         raise SystemExit(chromium.SENTENCE)
@@ -46,7 +46,7 @@ def _page(**options) -> Iterator[Page]:
 
 @contextmanager
 def product_page() -> Iterator[Page]:
-    """A page whose paths are those of a new instance of the product."""
+    """A page whose base URL is a new instance of the product."""
     with tempfile.TemporaryDirectory(prefix="distviz-bench-") as folder:
         stack = Stack(Path(folder) / "var").start()
         try:
@@ -58,14 +58,14 @@ def product_page() -> Iterator[Page]:
 
 @contextmanager
 def static_page() -> Iterator[tuple[Page, Site]]:
-    """A page and a server of the repository's files, for runs that the benchmark computes itself."""
+    """A page and a static file server for the repository, for runs that the benchmark computes itself."""
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "tests.settings")
     django.setup()
     with serving() as site, _page() as page:
         yield page, site
 
 
-def frame_rate(page: Page, script: str = PLAYED) -> str:
-    """The rate of the next FRAMES frames, as text. `script` times them and returns {rate, worst}."""
+def frame_rate(page: Page, script: str = TIME_FRAMES) -> str:
+    """The frame rate over the next FRAMES frames, as text. `script` times them and returns {rate, worst}."""
     found = page.evaluate(script, FRAMES)
-    return f"{found['rate']:.0f} frames a second, the slowest {found['worst']:.0f} ms"
+    return f"{found['rate']:.0f} frames/s, slowest frame {found['worst']:.0f} ms"

@@ -86,7 +86,7 @@ def cimba(requests: int) -> tuple[float, float] | str:
         model = Path(__file__).with_name("_cimba_model.py")
         done = subprocess.run([str(python), str(model), str(requests)], check=True, capture_output=True, text=True, timeout=600)
     except (subprocess.SubprocessError, OSError) as trouble:
-        return f"skipped: {CIMBA} could not be installed or run here ({type(trouble).__name__})"
+        return f"skipped: {CIMBA} could not be installed or run ({type(trouble).__name__})"
     rate, mean_ms = map(float, done.stdout.split())
     return rate, mean_ms
 
@@ -95,7 +95,7 @@ def loop(requests: int) -> tuple[float, float] | str:
     """(requests per CPU-second, mean in ms) of a bare loop in C++, or why it could not be measured."""
     compiler = next(filter(None, map(shutil.which, COMPILERS)), None)
     if compiler is None:
-        return f"skipped: there is no C++ compiler here ({', '.join(COMPILERS)})"
+        return f"skipped: no C++ compiler found (tried {', '.join(COMPILERS)})"
     with tempfile.TemporaryDirectory(prefix="distviz-bench-") as folder:
         program = str(Path(folder) / "loop")
         subprocess.run([compiler, "-O3", "-std=c++17", "-o", program, str(Path(__file__).with_name("_loop.cpp"))], check=True)

@@ -1,4 +1,4 @@
-"""Runs scenarios to their end through REST, in a running product with the default limits, and measures its processes."""
+"""Runs scenarios to completion through the REST API, on a live stack with the default limits, and measures its processes."""
 
 import tempfile
 import time
@@ -14,7 +14,7 @@ OTHER_USER_AFTER_S = 5
 
 
 def report(cases: Iterable[tuple[str, Iterable[dict]]]) -> None:
-    """For each (label, documents), run the first document that a visitor may, and print a line. One run is computed at a time."""
+    """For each (label, documents), run the first document that is admitted for a visitor and print a line. Runs execute one at a time."""
     warm()
     with tempfile.TemporaryDirectory() as folder:
         stack = Stack(Path(folder) / "var", DISTVIZ_WORKERS="1").start()
@@ -40,14 +40,14 @@ def _measure(stack: Stack, visitor: Visitor, document: dict) -> str:
             return f"refused in {time.monotonic() - since:.1f} s ({status}): {run['error']}"
         path, other_s = f"/api/runs/{run['id']}/", None
         while not _ends_within(visitor, path, END_WITHIN_S if other_s else OTHER_USER_AFTER_S):
-            assert other_s is None, "the run did not end"
+            assert other_s is None, "the run did not finish"
             other_s = _small_run_s(stack)
         seconds, run = time.monotonic() - since, visitor.json(path)
         visitor.get(path.removeprefix("/api"))
         largest = max((len(visitor.get(f"{path}segments/{number}/?v=2")) for number in range(run["segments"])), default=0)
-    other = f", another user's run {other_s:.1f} s" if other_s else ""
+    other = f", another user's run took {other_s:.1f} s" if other_s else ""
     return (f"{run['state']} after {seconds:.0f} s with {run['segments']} segments of up to {largest / 1e6:.1f} MB; "
-            f"job {peaks.jobs_mb:,.0f} MB, "
+            f"peak memory: job {peaks.jobs_mb:,.0f} MB, "
             f"web server {peaks.web_mb:.0f} MB{other}. {run['error'] or ''}")
 
 

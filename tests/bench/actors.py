@@ -1,4 +1,4 @@
-"""Deliveries per CPU-second of the actor kernel, beside SimPy's documented pattern.
+"""Deliveries per CPU-second of the actor kernel, compared with SimPy's documented pattern.
 
 Five nodes, five messages in flight; each delivery sends one message to a random other node, with an
 exponential delay. SimPy runs what its manual shows for communication between processes: a process for each
@@ -125,7 +125,7 @@ def memory_mb(deliveries: int) -> tuple[float, float]:
             f"run, until_ns = built({deliveries}, True)\n"
             "before = peak()\n"
             "run.advance(until_ns)\n"
-            "assert run.cluster.base == 0, 'rows were forgotten'\n"
+            "assert run.cluster.base == 0, 'trace rows were discarded'\n"
             "print(peak() - before, peak())")
     result = subprocess.run([sys.executable, "-c", text], capture_output=True, text=True, check=True)
     more, whole = map(float, result.stdout.split())
@@ -133,10 +133,10 @@ def memory_mb(deliveries: int) -> tuple[float, float]:
 
 
 MEASURES = {
-    "SimPy, a process per message, Stores": lambda: (simpy_pattern(DELIVERIES["simpy"]), DELIVERIES["simpy"]),
-    "kernel, whole causal trace": lambda: kernel(DELIVERIES["kernel"]),
-    "run, with its Segments": lambda: whole_run(DELIVERIES["kernel"]),
-    "kernel, nothing told": lambda: kernel(DELIVERIES["kernel"], keep=False),
+    "SimPy, process per message, Stores": lambda: (simpy_pattern(DELIVERIES["simpy"]), DELIVERIES["simpy"]),
+    "kernel, full causal trace": lambda: kernel(DELIVERIES["kernel"]),
+    "full run, with segments": lambda: whole_run(DELIVERIES["kernel"]),
+    "kernel, no trace": lambda: kernel(DELIVERIES["kernel"], keep=False),
 }
 
 
@@ -151,8 +151,9 @@ def main() -> dict:
     for name, found in rates.items():
         print(f"{name:40} {found:10,.0f} deliveries per CPU-second  {found / base:6.2f} x SimPy")
     more, whole = memory_mb(DELIVERIES["memory"])
-    print(f"memory of {DELIVERIES['memory']:,} deliveries, all rows kept: {more:.1f} MB (at most {MEMORY_MB:g}); {whole:.1f} MB with the program")
-    print(f"ratio {rate / base:.2f}: {'as wanted' if rate >= AT_LEAST * base else 'too slow'} (at least {AT_LEAST:g})")
+    print(f"memory for {DELIVERIES['memory']:,} deliveries, full trace retained: {more:.1f} MB (target: at most {MEMORY_MB:g} MB); "
+          f"process total {whole:.1f} MB")
+    print(f"speedup over SimPy: {rate / base:.2f} (target {AT_LEAST:g}: {'met' if rate >= AT_LEAST * base else 'MISSED'})")
     return rates
 
 

@@ -1,4 +1,4 @@
-"""Response times and frame rate of the whole product, measured in a browser."""
+"""End-to-end response times and frame rate, measured in a browser."""
 
 import re
 import statistics
@@ -11,6 +11,7 @@ from tests.browser.page_api import entry, mark, post
 from tests.front.hands import point_on
 
 CLICKS = 20
+STEP_LABELS = {"page": "page shown", "first picture": "first frame"}
 STEADY_LOAD = "Steady load: queueing at 60 % utilisation"
 
 BUSY = {
@@ -25,8 +26,8 @@ def main() -> None:
     with product_page() as page:
         large_run(page)
         for scenario in ("Paxos: duelling proposers cause a livelock", STEADY_LOAD):
-            opening(page, scenario, known=True)
-            opening(page, scenario, known=False)
+            opening(page, scenario, cached=True)
+            opening(page, scenario, cached=False)
         branching(page, STEADY_LOAD, 30, None)
         branching(page, "Paxos: duelling proposers cause a livelock", 1, "acceptor-2")
         branching(page, "Raft: leader in a minority partition", 1, "server-2")
@@ -35,20 +36,20 @@ def main() -> None:
             measure(page)
 
 
-def within(picture, at: tuple[float, float]) -> dict:
-    """A place on the page as the picture counts it."""
-    area = picture.bounding_box()
+def relative_position(canvas, at: tuple[float, float]) -> dict:
+    """Convert page coordinates to coordinates relative to the canvas."""
+    area = canvas.bounding_box()
     return {"x": at[0] - area["x"], "y": at[1] - area["y"]}
 
 
 def with_seed(button: Locator, seed: int) -> None:
-    """Let the form of `button` ask for a run that nobody has asked for."""
+    """Add an unused seed to the form of `button`, so that the run is not cached."""
     button.evaluate("""(button, value) => button.form.append(
         Object.assign(document.createElement('input'), { type: 'hidden', name: 'seed', value }))""", str(1_000_000 + seed))
 
 
 def run_and_watch(page: Page, seed: int) -> tuple[float, float]:
-    """Milliseconds from pressing Run to the first picture and to the last segment, for 60 s at 5,000 requests/s with a new seed."""
+    """Milliseconds from pressing Run to the first frame and to the last segment, for 60 s at 5,000 requests/s with a new seed."""
     page.goto("/")
     expect(page.locator(".player")).to_be_visible()
     button = page.get_by_role("button", name="Run: Power of two choices across 200 servers", exact=True)
@@ -62,19 +63,19 @@ def run_and_watch(page: Page, seed: int) -> tuple[float, float]:
 
 def large_run(page: Page) -> None:
     run_and_watch(page, 0)  # the workers and the browser's cache are warm from here on
-    taken = [run_and_watch(page, 1 + number) for number in range(5)]
-    first, whole = (statistics.median(column) for column in zip(*taken, strict=True))
-    print(f"60 s at 5,000 requests/s: first picture {first:.0f} ms after pressing Run, whole run {whole:.0f} ms (medians of 5)")
+    timings = [run_and_watch(page, 1 + number) for number in range(5)]
+    first, complete = (statistics.median(column) for column in zip(*timings, strict=True))
+    print(f"60 s at 5,000 requests/s: first frame {first:.0f} ms after pressing Run, all segments {complete:.0f} ms (medians of 5)")
 
 
-def opening(page: Page, scenario: str, known: bool) -> None:
-    taken = [opened(page, scenario, None if known else seed) for seed in range(CLICKS // 2 + 1)][1:]
-    steps = ", ".join(f"{name} {statistics.median(timing[name] for timing in taken):.0f} ms" for name in taken[0])
-    print(f"{scenario}, {'known' if known else 'new'}, from pressing Run: {steps} (medians of {len(taken)})")
+def opening(page: Page, scenario: str, cached: bool) -> None:
+    timings = [time_opening(page, scenario, None if cached else seed) for seed in range(CLICKS // 2 + 1)][1:]
+    steps = ", ".join(f"{label} {statistics.median(timing[name] for timing in timings):.0f} ms" for name, label in STEP_LABELS.items())
+    print(f"{scenario}, {'cached' if cached else 'uncached'}, from pressing Run: {steps} (medians of {len(timings)})")
 
 
-def opened(page: Page, scenario: str, seed: int | None) -> dict[str, float]:
-    """When each step was over, in ms since Run was pressed; a seed makes it a run that nobody has asked for."""
+def time_opening(page: Page, scenario: str, seed: int | None) -> dict[str, float]:
+    """When each step finished, in ms since Run was pressed. A seed forces an uncached run."""
     page.goto("/")
     expect(page.locator(".player")).to_be_visible()
     button = page.get_by_role("button", name=f"Run: {scenario}", exact=True)
@@ -96,24 +97,24 @@ def branching(page: Page, scenario: str, at_s: float, node: str | None) -> None:
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     page.keyboard.press("Home")
     seek(page, at_s)
-    picture, taken = page.get_by_role("application"), []
-    position = find_server(page)[1] if node is None else within(picture, point_on(page, node))
+    canvas, timings = page.get_by_role("application"), []
+    position = find_server(page)[1] if node is None else relative_position(canvas, point_on(page, node))
     for click in range(CLICKS):
-        seek(page, at_s * (1 + click / 100))  # the same action at the same time is known
+        seek(page, at_s * (1 + click / 100))  # the same action at the same time would be cached
         parent = page.url.split("?")[0]
-        picture.dblclick(position=position)
+        canvas.dblclick(position=position)
         expect(page).not_to_have_url(re.compile(re.escape(parent)))
-        taken.append(entry(page, "act->frame")["duration"])
+        timings.append(entry(page, "act->frame")["duration"])
         page.evaluate("performance.clearMeasures()")
         if click < CLICKS - 1:
             page.go_back()
             expect(page).to_have_url(re.compile(re.escape(parent)))
-    print(f"{scenario}: click to the first changed frame: median {statistics.median(taken):.0f} ms, "
-          f"worst {max(taken):.0f} ms of {CLICKS}")
+    print(f"{scenario}: click to first changed frame: median {statistics.median(timings):.0f} ms, "
+          f"max {max(timings):.0f} ms over {CLICKS} clicks")
 
 
 def open_busy_run(page: Page) -> None:
-    """Open the stage of a run with 200 servers and about 2,000 requests in flight, all of it received."""
+    """Open the stage of a run with 200 servers and about 2,000 requests in flight, and wait for all its segments."""
     run = post(page, "/api/runs/", {"document": BUSY})
     wait_until_done(page, f"/api/runs/{run['id']}/")
     page.goto(f"/runs/{run['id']}/?t=10")
@@ -134,6 +135,6 @@ def scrubbing(page: Page) -> None:
     for at_s in (7, 52, 13, 44, 21, 36, 29, 58, 3, 48):
         seek(page, at_s)
     page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))")
-    taken = page.evaluate("performance.getEntriesByName('scrub').map((each) => each.duration)")
-    print(f"scrubbing to a time already received: median {statistics.median(taken):.0f} ms, "
-          f"worst {max(taken):.0f} ms of {len(taken)}")
+    timings = page.evaluate("performance.getEntriesByName('scrub').map((each) => each.duration)")
+    print(f"scrubbing within loaded segments: median {statistics.median(timings):.0f} ms, "
+          f"max {max(timings):.0f} ms over {len(timings)} seeks")

@@ -1,4 +1,4 @@
-"""Frame rate of the stage with 1,000 data nodes in 100 racks."""
+"""Frame rate of the stage with 1,000 DataNodes in 100 racks."""
 
 from tests.bench._browser import frame_rate, static_page
 from tests.front.large_runs import open_racks, play

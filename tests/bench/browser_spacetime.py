@@ -1,4 +1,4 @@
-"""The space-time diagram of 100,000 messages: time to the first drawing, frame rate while panning, and time to seek."""
+"""Space-time diagram with 100,000 messages: time to first render, frame rate while panning, and seek latency."""
 
 import random
 
@@ -53,20 +53,20 @@ def main() -> None:
 
 def diagram(page: Page) -> None:
     tab = page.get_by_role("tab", name="Space-time")
-    tab.evaluate("tab => tab.addEventListener('click', () => performance.mark('asked'), true)")
+    tab.evaluate("tab => tab.addEventListener('click', () => performance.mark('clicked'), true)")
     tab.click()
-    first = entry(page, "first diagram")["startTime"] - entry(page, "asked")["startTime"]
+    first = entry(page, "first diagram")["startTime"] - entry(page, "clicked")["startTime"]
     show_all_messages(page)
-    print(f"{drawn(page)['messages']:,} messages: first diagram {first:.0f} ms after the click")
+    print(f"{drawn(page)['messages']:,} messages: first render {first:.0f} ms after the click")
     for zooms in range(10):
         shown = drawn(page)
-        if zooms % 3 == 0 or shown["arrows"] > 1100:  # the most arrows cost the most
-            print(f"panning with {shown['messages']:,} messages in view, {shown['arrows']:,} of them as arrows: {frame_rate(page, PAN)}")
+        if zooms % 3 == 0 or shown["arrows"] > 1100:  # views with the most arrows are the slowest
+            print(f"panning with {shown['messages']:,} messages in view, {shown['arrows']:,} drawn as arrows: {frame_rate(page, PAN)}")
         zoom_in(page)
 
 
 def seeking(page: Page) -> None:
-    draw = random.Random(1).random
-    taken = sorted(page.evaluate(SEEK, [draw() for _ in range(SEEKS)]))
-    print(f"seek to a random moment: median {taken[SEEKS // 2]:.0f} ms, p95 {taken[SEEKS * 95 // 100 - 1]:.0f} ms, "
-          f"worst {taken[-1]:.0f} ms")
+    uniform = random.Random(1).random
+    timings = sorted(page.evaluate(SEEK, [uniform() for _ in range(SEEKS)]))
+    print(f"seek to a random time: median {timings[SEEKS // 2]:.0f} ms, p95 {timings[SEEKS * 95 // 100 - 1]:.0f} ms, "
+          f"max {timings[-1]:.0f} ms")

@@ -1,4 +1,4 @@
-"""Experiments on the real stack: 1,000 cells of 100,000 requests (10^8) from the click to the table, against the kernel alone.
+"""End-to-end experiment time: 1,000 configurations of 100,000 requests each (10^8), compared with the kernel alone.
 
 A cell is ten seeds of ten thousand requests each (on average over the loads) that are sent after the warm-up. Polls as a page
 does, once a second, with ?since=.
@@ -53,9 +53,9 @@ def _measured(stack: Stack, workers: int, rates: int) -> float:
     spent_s, used_s = time.monotonic() - began, _cpu_s([*stack.pool(), *stack.jobs()]) - used_s
     cells = len(said["cells"])
     needed_s = _kernel_s(said["requests"])
-    print(f"{workers + 1} job processes: {cells:,} cells, {said['done']:,} replications, {said['requests']:,} requests in {spent_s:.1f} s "
-          f"({said['requests'] / spent_s:,.0f} requests/s), {size / 1e6:.1f} MB of JSON")
-    print(f"they used {used_s / needed_s:.1f} times the {needed_s:.1f} CPU-seconds that the kernel needs for as many requests")
+    print(f"{workers + 1} job processes: {cells:,} configurations, {said['done']:,} replications, "
+          f"{said['requests']:,} requests in {spent_s:.1f} s ({said['requests'] / spent_s:,.0f} requests/s), {size / 1e6:.1f} MB of JSON")
+    print(f"CPU time: {used_s / needed_s:.1f} x the {needed_s:.1f} CPU-seconds that the kernel alone needs for the same number of requests")
     return spent_s
 
 
@@ -92,4 +92,4 @@ def _table(visitor: Visitor, rates: int) -> tuple[dict, int]:
             return said | {"cells": [cells[number] for number in sorted(cells)]}, size
         time.sleep(1.0 if rates > 4 else 0.2)
         said = visitor.json(f"/api/experiments/{said['id']}/?since={said['stamp']}")
-    raise AssertionError(f"not done within {LIMIT_S} s")
+    raise AssertionError(f"the experiment did not finish within {LIMIT_S} s")

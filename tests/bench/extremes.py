@@ -1,4 +1,4 @@
-"""Scenarios with many options at their bounds, run until they end or reach a default limit. Each is as long as is admitted."""
+"""Scenarios with many options at their bounds, each at the longest admitted duration, run until they finish or hit a default limit."""
 
 import os
 

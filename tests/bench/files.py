@@ -1,4 +1,4 @@
-"""A thousand data nodes in a hundred racks with a million replicas: an hour of heartbeats, and the loss of one rack.
+"""HDFS with 1,000 DataNodes in 100 racks and a million replicas: one hour of heartbeats and one rack failure.
 
 CPU-seconds and memory of HDFS with real defaults, everything told for a viewer. Beside it the same with every
 heartbeat sent as a message, on a tenth of the time, for what the reckoning saves.
@@ -27,13 +27,14 @@ def main() -> None:
     """Print what an hour costs."""
     spent_s, events, metrics = measure("aggregated", HOUR_S, True)
     memory_mb = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
-    verdict = "holds" if spent_s < AT_MOST_S and memory_mb < AT_MOST_MB else "MISSED"
-    print(f"an hour, heartbeats reckoned   {spent_s:6.1f} CPU-s  {events:9,} events  {memory_mb:6,.0f} MB  "
-          f"(at most {AT_MOST_S:.0f} s and {AT_MOST_MB:,.0f} MB: {verdict})")
-    print(f"  rack lost at {LOST_AT_S} s: {metrics['most_under_replicated']:,} blocks lacked replicas, {metrics['moved_gb']:,.0f} GB were copied, "
-          f"all was well {metrics['healthy_s']:.0f} s after the first death; lost: {metrics['lost']}")
+    verdict = "met" if spent_s < AT_MOST_S and memory_mb < AT_MOST_MB else "MISSED"
+    print(f"1 hour, aggregated heartbeats  {spent_s:6.1f} CPU-s  {events:9,} events  {memory_mb:6,.0f} MB  "
+          f"(target {AT_MOST_S:.0f} s and {AT_MOST_MB:,.0f} MB: {verdict})")
+    print(f"  rack failure at {LOST_AT_S} s: peak of {metrics['most_under_replicated']:,} under-replicated blocks, "
+          f"{metrics['moved_gb']:,.0f} GB copied, full replication restored in {metrics['healthy_s']:.0f} s; "
+          f"blocks lost: {metrics['lost']}")
     spent_s, events, _metrics = measure("single", HOUR_S // 10, False)
-    print(f"six minutes, every one sent    {spent_s:6.1f} CPU-s  {events:9,} events")
+    print(f"6 min, individual heartbeats   {spent_s:6.1f} CPU-s  {events:9,} events")
 
 
 def measure(heartbeats: str, duration_s: int, lose: bool) -> tuple[float, int, dict]:

@@ -1,6 +1,6 @@
-"""`make run` on a fresh machine: from the command to the first pictures, and the same once more.
+"""`make run` on a fresh machine: time from the command to the first simulation results, on the first and the second start.
 
-The product is copied without its environment, its data and its machine code, and packages come from the registry: nothing is at hand.
+The product is copied without its virtual environment, data and compiled kernels, and packages come from the registry: nothing is cached.
 """
 
 import os
@@ -17,11 +17,11 @@ from simulator.scenarios.library import builtin
 from tests.stack import ROOT, Visitor, family, wait_until
 
 SCENARIOS = {"a protocol": "raft-first-election", "a load balancer": "one-slow-server"}
-PATIENCE_S = 1800
+TIMEOUT_S = 1800
 
 
 class Started:
-    """One `make run`, and when what happened."""
+    """One `make run` process and the time at which each startup step finished."""
 
     def __init__(self, folder: Path) -> None:
         self.port, self.began, self.steps = free_port(), time.monotonic(), {}
@@ -32,30 +32,30 @@ class Started:
                                         stderr=subprocess.STDOUT, text=True)
         threading.Thread(target=self._read, daemon=True).start()
 
-    def note(self, step: str) -> None:
-        """`step` is done."""
+    def record_step(self, step: str) -> None:
+        """Record and print that `step` has finished."""
         self.steps[step] = time.monotonic() - self.began
-        print(f"  {step:<35} {self.steps[step]:6.1f} s {processor_s(self.process.pid):6.1f} CPU-s", flush=True)
+        print(f"  {step:<35} {self.steps[step]:6.1f} s {cpu_s(self.process.pid):6.1f} CPU-s", flush=True)
 
     def _read(self) -> None:
         for line in self.process.stdout:
             if "open http" in line:
-                self.note("first page")
+                self.record_step("first page")
             if "Installing" not in line and "distviz:" not in line:
                 print(f"  {line}", end="", flush=True)
 
 
-def processor_s(pid: int) -> float:
-    """Seconds of a processor that a process, its descendants and those of them that have ended took so far."""
+def cpu_s(pid: int) -> float:
+    """CPU-seconds used so far by a process and its descendants, including those that have exited."""
     ticks = 0
     for member in family(pid):
-        with suppress(OSError):  # it ended meanwhile
+        with suppress(OSError):  # it has exited in the meantime
             ticks += sum(map(int, Path(f"/proc/{member}/stat").read_text().rpartition(")")[2].split()[11:15]))
     return ticks / os.sysconf("SC_CLK_TCK")
 
 
 def main() -> dict[str, dict[str, float]]:
-    """Run the bench; seconds since the command, by start and step, which it also prints."""
+    """Run the benchmark. Print and return the seconds since the command, by start and step."""
     with tempfile.TemporaryDirectory(prefix="distviz-bench-") as name:
         folder = Path(name)
         _copy(folder)
@@ -64,21 +64,21 @@ def main() -> dict[str, dict[str, float]]:
 
 def _copy(folder: Path) -> None:
     files = subprocess.run(["git", "ls-files", "-z"], cwd=ROOT, capture_output=True, check=True).stdout
-    whole = subprocess.run(["tar", "--create", "--null", "--files-from=-"], cwd=ROOT, input=files, capture_output=True, check=True).stdout
-    subprocess.run(["tar", "--extract"], cwd=folder, input=whole, check=True)
+    archive = subprocess.run(["tar", "--create", "--null", "--files-from=-"], cwd=ROOT, input=files, capture_output=True, check=True).stdout
+    subprocess.run(["tar", "--extract"], cwd=folder, input=archive, check=True)
 
 
 def _measured(start: str, folder: Path) -> dict[str, float]:
     print(f" {start}", flush=True)
     with _started(folder) as started:
-        wait_until(lambda: any(folder.glob(".venv/installed-*")), PATIENCE_S)
-        started.note("installed")
-        wait_until(lambda: "first page" in started.steps, PATIENCE_S)
+        wait_until(lambda: any(folder.glob(".venv/installed-*")), TIMEOUT_S)
+        started.record_step("installed")
+        wait_until(lambda: "first page" in started.steps, TIMEOUT_S)
         visitor = Visitor(started)
-        for picture, scenario in SCENARIOS.items():
+        for label, scenario in SCENARIOS.items():
             run = visitor.post("/api/runs/", {"document": builtin()[scenario].document()})["id"]
-            wait_until(lambda run=run: visitor.json(f"/api/runs/{run}/")["segments"], PATIENCE_S)
-            started.note(f"first picture of {picture}")
+            wait_until(lambda run=run: visitor.json(f"/api/runs/{run}/")["segments"], TIMEOUT_S)
+            started.record_step(f"first segment of {label}")
         return started.steps
 
 

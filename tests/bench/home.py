@@ -1,4 +1,4 @@
-"""The home page with every built-in scenario: CPU time of the server, and how much it sends."""
+"""Home page with every built-in scenario: server CPU time and response size."""
 
 import gzip
 import os
@@ -10,7 +10,7 @@ REQUESTS = 50
 
 
 def main() -> dict[str, float]:
-    """Ask for the page again and again; its numbers, which are also printed."""
+    """Request the page repeatedly. Print and return the measurements."""
     with tempfile.TemporaryDirectory(prefix="distviz-bench-") as folder:
         os.environ |= {"DJANGO_SETTINGS_MODULE": "distviz.settings", "DISTVIZ_VAR": folder, "DISTVIZ_OPEN": "1"}
         os.environ.pop("DATABASE_URL", None)
@@ -34,11 +34,11 @@ def _measured() -> dict[str, float]:
     from django.test import Client
 
     visitor = Client(headers={"host": "127.0.0.1"})
-    page, taken = visitor.get("/").content, []
+    page, timings = visitor.get("/").content, []
     for _request in range(REQUESTS):
         begun = time.process_time()
         visitor.get("/")
-        taken.append(1000 * (time.process_time() - begun))
-    told = {"ms": statistics.median(taken), "kb": len(page) / 1000, "compressed_kb": len(gzip.compress(page)) / 1000}
-    print(f"{told['ms']:.0f} ms of CPU time (median of {REQUESTS}), {told['kb']:.0f} kB, {told['compressed_kb']:.0f} kB compressed")
-    return told
+        timings.append(1000 * (time.process_time() - begun))
+    stats = {"ms": statistics.median(timings), "kb": len(page) / 1000, "compressed_kb": len(gzip.compress(page)) / 1000}
+    print(f"{stats['ms']:.0f} ms of CPU time (median of {REQUESTS}), {stats['kb']:.0f} kB, {stats['compressed_kb']:.0f} kB compressed")
+    return stats

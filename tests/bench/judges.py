@@ -1,4 +1,4 @@
-"""Consistency judges: a register history of 10,000 operations, and the same search without memory beside it."""
+"""Consistency checkers on register histories of 10,000 operations, compared with a search without memoisation."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -59,21 +59,21 @@ def stale(made: History) -> History:
 
 def main() -> None:
     """Print a line for each history."""
-    print(f"{'history':58} {'verdict':8} {'all models':>11} {'linearizable':>13} {'MB':>5} {'without memory':>24}")
+    print(f"{'history':58} {'verdict':8} {'all models':>11} {'linearizable':>13} {'MB':>5} {'without memoisation':>24}")
     for count, clients, lost in ((50, 5, 0), (100, 10, 0), (1000, 10, 0), (10_000, 10, 0), (10_000, 10, 0.01), (10_000, 50, 0)):
         made = history(1, count=count, clients=clients, lost=lost, cas=0.1)
         line(f"{count:,} operations, {clients} clients, {lost:.0%} unknown", made)
-    line("10,000 operations, 10 clients, one read stale", stale(history(1, count=10_000, clients=10, lost=0, cas=0)))
-    line("100 operations, 10 clients, values repeat, broken", history(11, count=100, clients=10, repeat=True, store=Stale, lost=0.1))
+    line("10,000 operations, 10 clients, one stale read", stale(history(1, count=10_000, clients=10, lost=0, cas=0)))
+    line("100 operations, 10 clients, repeated values, stale store", history(11, count=100, clients=10, repeat=True, store=Stale, lost=0.1))
     if REAL.exists():
         real = read(REAL.read_text())
         right, seconds = timed(lambda: sum(judge(one.history, ["linearizable"])[0].verdict == one.expected for one in real))
-        print(f"{len(real)} real histories of etcd: {right} judged right in {seconds:.2f} s; by all models in "
+        print(f"{len(real)} real etcd histories: {right} correct verdicts in {seconds:.2f} s; all models checked in "
               f"{timed(lambda: [judge(one.history) for one in real])[1]:.2f} s")
         answers, seconds = timed(lambda: [plain(one.history)[0] for one in real[:REAL_PLAIN]])
-        print(f"the first {REAL_PLAIN} without memory: {len(answers) - answers.count(None)} decided in {seconds:.1f} s")
+        print(f"the first {REAL_PLAIN} without memoisation: {len(answers) - answers.count(None)} decided in {seconds:.1f} s")
     else:
-        print("the real histories are not here: skipped")
+        print("skipped: the real etcd histories were not found")
 
 
 def line(name: str, made: History) -> None:
@@ -85,7 +85,7 @@ def line(name: str, made: History) -> None:
     peak = get_traced_memory()[1]
     stop()
     (answer, tried), plain_s = timed(lambda: plain(made))
-    told = {True: "yes", False: "no", None: "given up"}[answer]
+    told = {True: "yes", False: "no", None: "gave up"}[answer]
     print(f"{name:58} {found[0].verdict:8} {all_s:9.2f} s {first_s:11.2f} s {peak / 1e6:5.0f} {told:>9}, {tried:,} in {plain_s:.1f} s", flush=True)
 
 

@@ -1,4 +1,4 @@
-"""Requests per CPU-second of the traffic kernel, beside SimPy's documented pattern, the plain-Python oracle, cimba and C++.
+"""Requests per CPU-second of the traffic kernel, compared with SimPy's documented pattern, the reference implementation, cimba and C++.
 
 Power of two choices, Poisson arrivals, exponential service, load 0.8. SimPy runs what its manual
 shows for a bank or a machine shop: a process per request, a Resource per server. The kernel is the lean
@@ -81,17 +81,17 @@ def main() -> dict:
     """Measure, print a table and return {name: requests per CPU-second}."""
     kernel(16, 1000)  # compiles, or finds what is compiled
     rows = {"SimPy, 16 servers": best(peers.simpy_pattern, 16, REQUESTS["simpy"], 3),
-            "oracle, 16 servers": best(oracle, 16, REQUESTS["oracle"], 2)}
+            "reference implementation, 16 servers": best(oracle, 16, REQUESTS["oracle"], 2)}
     for servers in SERVERS:
         rows[f"kernel, {servers} servers"] = best(kernel, servers, REQUESTS["kernel"])
-    rows["run of 16 servers, samples"] = best(whole_run, 16, REQUESTS["kernel"], 3, keep=False)
-    rows["run of 16 servers, everything kept"] = best(whole_run, 16, REQUESTS["kernel"], 3, keep=True)
+    rows["full run, 16 servers, samples only"] = best(whole_run, 16, REQUESTS["kernel"], 3, keep=False)
+    rows["full run, 16 servers, all requests"] = best(whole_run, 16, REQUESTS["kernel"], 3, keep=True)
     show(rows, rows["SimPy, 16 servers"][0])
     beside(rows["kernel, 16 servers"][0], "cimba, process style", peers.cimba)
-    beside(rows["kernel, 16 servers"][0], "a bare loop in C++, -O3", peers.loop)
-    resilient = {"SimPy, timeouts, retries, checks": best(peers.simpy_resilient, 16, REQUESTS["simpy"], 3),
-                 "kernel, timeouts, retries, checks": best(kernel, 16, REQUESTS["kernel"], **RESILIENT)}
-    show(resilient, resilient["SimPy, timeouts, retries, checks"][0])
+    beside(rows["kernel, 16 servers"][0], "bare C++ loop, -O3", peers.loop)
+    resilient = {"SimPy, timeouts/retries/health checks": best(peers.simpy_resilient, 16, REQUESTS["simpy"], 3),
+                 "kernel, timeouts/retries/health checks": best(kernel, 16, REQUESTS["kernel"], **RESILIENT)}
+    show(resilient, resilient["SimPy, timeouts/retries/health checks"][0])
     return {name: rate for name, (rate, _) in (rows | resilient).items()}
 
 

@@ -1,4 +1,4 @@
-"""How soon cancelled and abandoned work ends, and what a run over a large log costs the web server."""
+"""Time to stop cancelled and abandoned jobs, and the web server's memory use for a run over a large log."""
 
 import json
 import tempfile
@@ -28,12 +28,12 @@ def main() -> None:
 
 
 def _busy(pids) -> int:
-    """The process that has used two CPU-seconds since now."""
+    """Wait for a process to use two more CPU-seconds, and return its pid."""
     before = {pid: cpu_s(pid) for pid in pids()}
     return wait_until(lambda: next((pid for pid in pids() if cpu_s(pid) - before.get(pid, 0) > 2), None))
 
 
-def _seconds_until_gone(pid: int, since: float) -> float:
+def _seconds_until_exit(pid: int, since: float) -> float:
     wait_until(lambda: not alive(pid))
     return time.monotonic() - since
 
@@ -45,11 +45,11 @@ def _stopping(stack: Stack, visitor: Visitor) -> None:
         worker = _busy(stack.jobs)
         with impatient(visitor, f"{path}why/?event=100000000"):
             web = _busy(lambda: children(stack.pids()["web"]))
-        abandoned.append(_seconds_until_gone(web, time.monotonic()))
+        abandoned.append(_seconds_until_exit(web, time.monotonic()))
         since = time.monotonic()
         visitor.post(f"{path}cancel/", {})
-        cancelled.append(_seconds_until_gone(worker, since))
-    print(f"  the job is gone at most {max(cancelled):.2f} s after a cancellation, {max(abandoned):.2f} s after a disconnect")
+        cancelled.append(_seconds_until_exit(worker, since))
+    print(f"  the job process exits at most {max(cancelled):.2f} s after a cancellation, {max(abandoned):.2f} s after a client disconnect")
     for state in ("a new", "an idle"):
         since = time.monotonic()
         visitor.post("/api/judge/", {"history": "{:process 0, :type :invoke, :f :read, :value nil}"})
@@ -68,8 +68,8 @@ def _large_log(stack: Stack, visitor: Visitor) -> None:
                     "config": {"arrivals": {"law": "recorded", "recording": key}}}
         run = ended(visitor, f"/api/runs/{visitor.post('/api/runs/', {'document': document})['id']}/")
         exported = visitor.get(f"/api/runs/{run['id']}/document.json")
-        again = ended(visitor, f"/api/runs/{json.loads(visitor.send('/api/runs/import/', exported, 'application/json'))['id']}/")
-    same = "the same" if again["digest"] == run["digest"] is not None else "ANOTHER"
-    print(f"  {ROWS:,} rows uploaded, run, exported ({len(exported) / 1e6:.0f} MB) and imported with {same} digest: "
-          f"web server {peaks.web_mb:.0f} MB, largest job {peaks.jobs_mb:.0f} MB, "
-          f"afterwards {max(map(resident_mb, [*stack.jobs(), *children(stack.pids()['web'])])):.0f} MB")
+        imported = ended(visitor, f"/api/runs/{json.loads(visitor.send('/api/runs/import/', exported, 'application/json'))['id']}/")
+    same = "the same" if imported["digest"] == run["digest"] is not None else "A DIFFERENT"
+    print(f"  {ROWS:,} rows uploaded, run, exported ({len(exported) / 1e6:.0f} MB) and imported with {same} digest; "
+          f"peak memory: web server {peaks.web_mb:.0f} MB, largest job {peaks.jobs_mb:.0f} MB, "
+          f"largest job afterwards {max(map(resident_mb, [*stack.jobs(), *children(stack.pids()['web'])])):.0f} MB")

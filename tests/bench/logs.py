@@ -1,4 +1,4 @@
-"""What a long log costs: CPU time and memory to read NGINX logs of one and of ten million lines, each in a process of its own."""
+"""Log import: CPU time and memory to parse NGINX logs of one million and ten million lines, each in a separate process."""
 
 import resource
 import sys
@@ -30,21 +30,21 @@ def main() -> None:
 
 
 def log(lines: int) -> Iterator[str]:
-    """Requests of 100 a second at eight servers, in blocks, as NGINX writes them with $request_time."""
-    chance = np.random.default_rng(1)
+    """Blocks of NGINX log lines with $request_time, for 100 requests/s on eight servers."""
+    rng = np.random.default_rng(1)
     for block in range(lines // BLOCK):
-        start = np.cumsum(chance.exponential(GAP_NS, BLOCK)) + block * BLOCK * GAP_NS
-        took = random(start, chance.exponential(MEAN_NS, BLOCK), SERVERS)
+        start = np.cumsum(rng.exponential(GAP_NS, BLOCK)) + block * BLOCK * GAP_NS
+        took = random(start, rng.exponential(MEAN_NS, BLOCK), SERVERS)
         order = np.argsort(start + took)
         ends = ((start + took)[order] // S).astype(int) + BEGIN_S
         stamps = {end: datetime.fromtimestamp(end, UTC).strftime("%d/%b/%Y:%H:%M:%S +0000") for end in set(ends.tolist())}
         yield "".join(
-            f'10.0.1.99 - - [{stamps[end]}] "GET {PATHS[who % 5].format(who)} HTTP/1.1" 200 512 "-" "Mozilla/5.0 (X11)" {ms / 1000:.3f}\n'
-            for end, ms, who in zip(ends.tolist(), (took[order] // 1e6).tolist(), chance.integers(0, 5000, BLOCK).tolist(), strict=True))
+            f'10.0.1.99 - - [{stamps[end]}] "GET {PATHS[item % 5].format(item)} HTTP/1.1" 200 512 "-" "Mozilla/5.0 (X11)" {ms / 1000:.3f}\n'
+            for end, ms, item in zip(ends.tolist(), (took[order] // 1e6).tolist(), rng.integers(0, 5000, BLOCK).tolist(), strict=True))
 
 
 def read() -> None:
-    """Read a log from standard input, and tell what it cost."""
+    """Read a log from standard input, and print the CPU time and peak memory."""
     began = time.process_time()
     found = logs.read(sys.stdin.buffer, "log")
     spent_s, memory_mb = time.process_time() - began, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024

@@ -1,4 +1,4 @@
-"""Every advertised maximum as a visitor's run through REST, with the default limits and budgets."""
+"""Every documented maximum size, run by a visitor through the REST API, with the default limits and budgets."""
 
 from tests.bench._served import report
 from tests.extremes.maxima import MAXIMA

@@ -1,4 +1,4 @@
-"""Complete runs of single-decree Paxos a CPU-second: 5 nodes, 2 proposers, 5 % of the messages lost.
+"""Complete runs of single-decree Paxos per CPU-second: 5 nodes, 2 proposers, 5 % message loss.
 
 A run begins with building it, lasts two simulated seconds, and is complete when all that learn have
 learned. Nothing is kept for a viewer; all properties are looked at.
@@ -25,7 +25,7 @@ def main() -> None:
         began = time.process_time()
         events, complete = measure(document, RUNS)
         spent_s = time.process_time() - began
-        print(f"{name:26} {RUNS / spent_s:7,.0f} runs/s  {events / spent_s:9,.0f} events/s  {events / RUNS:5.1f} events a run  "
+        print(f"{name:26} {RUNS / spent_s:7,.0f} runs/s  {events / spent_s:9,.0f} events/s  {events / RUNS:5.1f} events/run  "
               f"{complete} of {RUNS} complete")
 
 

@@ -1,7 +1,7 @@
-"""A million records through a hundred partitions of three replicas, to a consumer that reads them all.
+"""Kafka-style replicated log: a million records through 100 partitions with replication factor 3, all read by one consumer.
 
-CPU-seconds with every property looked at and the whole trace hashed, as `manage.py simulate` does it, and with all segments made for a
-viewer, as a worker does it.
+Measures CPU-seconds with every property checked and the full trace hashed, as in `manage.py simulate`, and with all segments produced
+for playback, as in a worker.
 """
 
 import time
@@ -17,25 +17,25 @@ CONFIG = {
 
 
 def scenario() -> ScenarioDocument:
-    """Twenty records a millisecond, until all are written and read."""
+    """Twenty records per millisecond, until all are written and read."""
     return parse({"format": "distviz-scenario/1", "system": "replicated_log", "duration_s": 55, "config": CONFIG})
 
 
 def main() -> None:
-    """Print what they cost."""
-    for name, spend in (("simulated", play.simulate), ("with all segments", _segments)):
+    """Print the CPU time of each mode."""
+    for name, execute in (("simulate", play.simulate), ("with segments", _segments)):
         document = scenario()
         began = time.process_time()
-        summary = spend(document)
+        summary = execute(document)
         spent_s = time.process_time() - began
         read = next(metric["value"] for metric in summary["metrics"] if metric["key"] == "read")
         assert read == RECORDS, f"{read:,} of {RECORDS:,} records were read"
-        verdict = "holds" if spent_s < AT_MOST_S else "MISSED"
-        print(f"{name:18} {spent_s:6.1f} CPU-s  {summary['events']:9,} events  (at most {AT_MOST_S:.0f} s: {verdict})")
+        verdict = "met" if spent_s < AT_MOST_S else "MISSED"
+        print(f"{name:18} {spent_s:6.1f} CPU-s  {summary['events']:9,} events  (target {AT_MOST_S:.0f} s: {verdict})")
 
 
 def _segments(document: ScenarioDocument) -> dict:
-    playing = play.prepare(document)
-    for _segment in playing.segments():
+    run = play.prepare(document)
+    for _segment in run.segments():
         pass
-    return playing.summary()
+    return run.summary()

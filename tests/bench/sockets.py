@@ -1,4 +1,4 @@
-"""Two hundred sockets that watch one Run on the real stack: latency from announcement to receipt, gaps, memory.
+"""200 WebSocket clients watching one run on the full stack: latency from publication to receipt, gaps and memory.
 
 The Segments are real ones, computed before; the bench stores and announces them at a steady pace, as a worker
 would, so that what is measured is the way from there to the clients. Clients live in a process of their own.
@@ -55,26 +55,26 @@ def _measured(stack) -> dict:
     django.setup()
     payloads = _payloads()
     _finished(_run(queued=True))  # the worker has compiled what it needs and is quiet
-    print(f"{SOCKETS} sockets on one run, {A_SECOND} segments a second of {sum(map(len, payloads)) / len(payloads) / 1000:.1f} kB each")
+    print(f"{SOCKETS} WebSockets on one run, {A_SECOND} segments/s of {sum(map(len, payloads)) / len(payloads) / 1000:.1f} kB each")
     web = stack.pids()["web"]
     answers = {}
-    for name, stopped in (("all clients read", 0), (f"{STOPPED} more clients have stopped reading", STOPPED)):
+    for name, stopped in (("all clients reading", 0), (f"{STOPPED} additional stalled clients", STOPPED)):
         before = resident_mb(web)
         answers[name] = _round(stack.port, payloads, stopped) | {"rss_before_mb": before, "rss_after_mb": resident_mb(web)}
         print(_line(name, answers[name]))
     before = resident_mb(web)
     answers["computed by a worker"] = _by_worker(stack.port) | {"rss_before_mb": before, "rss_after_mb": resident_mb(web)}
-    print(_line("computed by a worker, as fast as it can", answers["computed by a worker"]))
+    print(_line("computed by a worker at full speed", answers["computed by a worker"]))
     with uvicorn(stack) as other:
         before = resident_mb(other.pid)
         answers["uvicorn"] = _round(other.port, payloads, 0) | {"rss_before_mb": before, "rss_after_mb": resident_mb(other.pid)}
-    print(_line("all clients read, through uvicorn", answers["uvicorn"]))
+    print(_line("all clients reading, served by uvicorn", answers["uvicorn"]))
     return answers
 
 
 def _line(name: str, told: dict) -> str:
-    return (f"{name}: p50 {told['p50_ms']:.0f} ms, p99 {told['p99_ms']:.0f} ms, slowest {told['max_ms']:.0f} ms, gaps {told['gaps']}, "
-            f"server {told['rss_before_mb']:.0f} -> {told['rss_after_mb']:.0f} MB")
+    return (f"{name}: p50 {told['p50_ms']:.0f} ms, p99 {told['p99_ms']:.0f} ms, max {told['max_ms']:.0f} ms, gaps {told['gaps']}, "
+            f"server memory {told['rss_before_mb']:.0f} -> {told['rss_after_mb']:.0f} MB")
 
 
 def _payloads() -> list[bytes]:

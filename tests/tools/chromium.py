@@ -35,11 +35,11 @@ def _playwrights() -> str | None:
 
 def get() -> str | None:
     """Install a Chromium by the means this machine has; its path, or None."""
-    print("No Chromium found; asking Playwright for one ...", flush=True)
+    print("No Chromium found; installing it with Playwright ...", flush=True)
     if subprocess.run([sys.executable, "-m", "playwright", "install", "chromium"]).returncode == 0 and find():
         return find()
     if os.geteuid() == 0 and shutil.which("apt-get"):
-        print("Playwright has none for this machine; asking the distribution ...", flush=True)
+        print("Playwright could not install Chromium; trying apt-get ...", flush=True)
         subprocess.run(["apt-get", "update", "-qq"])
         for package in NAMES[:2]:
             if subprocess.run(["apt-get", "install", "-y", "-qq", "--no-install-recommends", package]).returncode == 0:

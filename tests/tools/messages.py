@@ -140,7 +140,7 @@ def main(included: Iterable[str] = ()) -> int:
                for text in update(name, texts)]
     former_texts.write(polib.pofile(str(CATALOGUES / "django.po")))
     for name, text in wanting:
-        print(f"{name}.po lacks: {text}")
+        print(f"{name}.po: missing translation: {text}")
     return 1 if wanting else 0
 
 

@@ -93,7 +93,7 @@ def replay(text: str, folder: str) -> str:
 
 def _set_up(setup: dict, name: str, rest: str, play) -> None:
     if play is not None:
-        raise Slip("set-up comes before the first command")
+        raise Slip("setup lines must come before the first command")
     if name == "config":
         options = json.loads(rest) if rest.startswith("{") else _tree(rest.split())
         _merge(setup["config"], options)
@@ -139,7 +139,7 @@ def time_ns(text: str) -> int:
     """"10ms" -> 10_000_000."""
     found = re.fullmatch(r"(\d+(?:\.\d+)?)(ns|us|ms|s)", text)
     if not found:
-        raise Slip(f"{text} is no time such as 10ms or 1.5s")
+        raise Slip(f"{text} is not a valid time, such as 10ms or 1.5s")
     return round(float(found[1]) * UNITS[found[2]])
 
 
@@ -151,7 +151,7 @@ class Play:
         import simulator.systems  # noqa: F401 (registers them)
 
         if facts is None and setup["system"] not in registered():
-            raise Slip(f"there is no system {setup['system']}")
+            raise Slip(f"unknown system: {setup['system']}")
         facts = facts or registered()[setup["system"]]
         self._cut = plan(setup["duration"])
         config = facts.config.model_validate_json(json.dumps(setup["config"]))
@@ -169,7 +169,7 @@ class Play:
         if command is not None:
             return command(words[1:], quiet)
         if not words or words[0] not in self._specs:
-            raise Slip(f"there is no command or Action {' '.join(words)}; Actions: {', '.join(self._specs)}")
+            raise Slip(f"unknown command or action: {' '.join(words)}; available actions: {', '.join(self._specs)}")
         return self._act(words, quiet)
 
     # Commands
@@ -180,7 +180,7 @@ class Play:
         else:
             until_ns = self.run.now_ns + time_ns(" ".join(words))
         if not self.run.now_ns <= until_ns <= self._cut.duration_ns:
-            raise Slip("that is in the past, or after the run's end (see `duration`)")
+            raise Slip("the time is in the past or after the end of the run (see `duration`)")
         return self._pass(until_ns, quiet)
 
     def _step(self, words: list[str], quiet: bool) -> list[str]:
@@ -198,7 +198,7 @@ class Play:
                 return [line for line in lines if not quiet or wanted in line]
             if not happened:
                 break
-        raise Slip(f"{wanted!r} does not happen")
+        raise Slip(f"no event matches {wanted!r}")
 
     def _instant(self, quiet: bool) -> list[str]:
         """What happens at the next instant at which anything does; nothing where that is the end."""
@@ -242,7 +242,7 @@ class Play:
                 fields = [f"{name} = {brief(value)}" for name, value in node["fields"].items()]
                 disk = [f"disk: {name} = {brief(value)}" for name, value in node["durable"].items()]
                 return [f"{what} is {node['state']}", *fields, *disk]
-        raise Slip("show what? a node, messages, timers, operations or properties")
+        raise Slip("`show` expects a node, messages, timers, operations or properties")
 
     def _messages(self) -> list[str]:
         return [f"{message.id}: {called(message.kind, message.body)} {message.src}->{message.dst}, {_ms(message.at_ns)}"
