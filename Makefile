@@ -1,5 +1,5 @@
 # make run    starts everything on http://127.0.0.1:8000 (PORT=8001 for another port); Ctrl-C stops it
-#             SYSTEMS=DIR takes systems of one's own from a folder, whenever they change; SHARED=1 gives each browser its own work
+#             SYSTEMS=DIR loads your own systems from a folder and reloads them when they change; SHARED=1 gives each browser its own work
 # make test   runs the quick tests; make proof one share of the others, ONLY=raft those of a subject, FULL=1 all (docs/internals/testing.md)
 # make lint checks new files; make costs and make witnesses update the tests' tables
 # make bench measures; make messages compiles the translations; make docs generates the manual's tables
@@ -15,7 +15,7 @@ INSTALL = @python=; \
 	[ -n "$$python" ] || { echo "distviz needs Python 3.11 to 3.14, and none was found on the PATH." >&2; exit 1; }; \
 	PYTHON="$(PYTHON)" "$$python" -I distviz/install.py
 
-# Compiled modules are kept, whatever the environment says: the next start is quicker.
+# Always write .pyc files: the next start is faster.
 VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
 # One process for each core, up to four.
 PYTEST = $(VENV) -m pytest --numprocesses=logical --maxprocesses=4 --dist=loadgroup --no-loadscope-reorder
@@ -33,14 +33,14 @@ tools:
 chromium: tools
 	@$(VENV) -m tests.tools.chromium
 
-# Once, before several processes do it at the same time.
+# Compile once here, so that parallel test processes do not all do it.
 kernels: tools
 	@$(VENV) -c "from simulator.runs.warm import warm; warm()"
 
 test: chromium kernels
 	@$(PYTEST) --whole-files -m "not proof"
 
-# FULL=1 can be stopped, and goes on where it was as long as the code is the same.
+# FULL=1 can be interrupted, and resumes if the code has not changed.
 proof: chromium kernels
 	@$(PYTEST) -m proof $(if $(FULL),-p tests.tools.journal) $(if $(ONLY),--only=$(ONLY),$(if $(FULL),,--share=$(SHARE)))
 
@@ -70,7 +70,7 @@ wheels: tools
 ranges: tools
 	@$(VENV) -m tests.tools.ranges $(ONLY)
 
-# Checks new files: style, mistakes, types. mypy gets what Ruff checks but the tests, so that the list of exempt files stands once.
+# Checks new files: style, mistakes, types. mypy gets what Ruff checks but the tests, so that the exempt files are listed only once.
 # JavaScript has its rules and exempt files in tests/lint_js.toml.
 lint: tools
 	@.venv/bin/ruff check

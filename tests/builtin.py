@@ -1,13 +1,15 @@
-"""Which systems and strategies are built in, and which are somebody's own.
+"""Which systems and strategies are built in and which are custom.
 
-    python -m tests.builtin          records the digests of new scenarios of built-in systems
-    python -m tests.builtin KEY      makes this system or strategy a built-in one
+`python -m tests.builtin` records the digests of new scenarios of built-in systems.
 
-A built-in system has recorded digests, a built-in strategy has texts in the Chinese catalogue. Of built-in ones the tests ask what
-everybody who opens distviz relies upon: both languages and, of a system, six scenarios, three bugs and digests that never change.
-Each planted bug needs a setup in tests/systems/planted_bugs.py and a witness (`make witnesses ONLY=KEY`), and each scenario that
-violates an invariant needs an entry in tests/scenarios/expected_violations.py. This command writes neither.
-What is somebody's own is held to what makes it run, and to nothing of this.
+`python -m tests.builtin KEY` makes this system or strategy built-in.
+
+A built-in system has recorded digests; a built-in strategy has messages in the Chinese catalogue. The tests require both languages of each
+and, of a system, six scenarios, three planted bugs and digests that never change. Each planted bug needs a setup in
+tests/systems/planted_bugs.py and a witness (`make witnesses ONLY=KEY`), and each scenario that violates an invariant needs an entry in
+tests/scenarios/expected_violations.py. This command writes neither.
+
+Custom systems and strategies only have to run; none of these requirements apply to them.
 """
 
 import json
@@ -48,26 +50,26 @@ def builtin() -> dict[str, ScenarioDocument]:
 
 
 def own_files() -> set[Path]:
-    """The modules and packages of systems and strategies of somebody's own."""
+    """The modules and packages of custom systems and strategies."""
     own = [ROOT / "simulator/systems" / key for key in registered() if key not in systems()]
-    own += [Path(one.pick.__code__.co_filename) for name, one in balancing.strategies().items() if name not in strategies()]
+    own += [Path(strategy.pick.__code__.co_filename) for name, strategy in balancing.strategies().items() if name not in strategies()]
     return {*own, *(path.with_suffix(".py") for path in own)}
 
 
 def own_models() -> set[str]:
-    """The names of the Configs of strategies of somebody's own, as they stand in the JSON Schema of the load balancer."""
-    return {one.config.__name__ for name, one in balancing.strategies().items() if name not in strategies()}
+    """The Config class names of custom strategies, as they appear in the load balancer's JSON Schema."""
+    return {strategy.config.__name__ for name, strategy in balancing.strategies().items() if name not in strategies()}
 
 
 def own_words() -> set[str]:
-    """The words, in lower case, by which the gallery shows systems of somebody's own."""
+    """The lowercase words in the gallery titles and summaries of custom systems."""
     texts = [text for key, facts in registered().items() if key not in systems() for text in (facts.title, facts.summary)]
     return {word.lower() for text in texts for word in re.findall(r"\w+", text)}
 
 
 def record(keys: list[str]) -> None:
     """Record the digests of all scenarios of the built-in systems, and of the systems `keys`, that have none yet."""
-    from tests.scenarios.digests import SEEDS, frozen, simulate  # it asks this module what is built in
+    from tests.scenarios.digests import SEEDS, frozen, simulate  # avoids a circular import
 
     golden, known = frozen(), frozen()["digests"]
     if golden["engine"] != ENGINE_VERSION:
@@ -83,10 +85,10 @@ def record(keys: list[str]) -> None:
 
 
 def main(keys: list[str]) -> None:
-    """See above."""
+    """See the module docstring."""
     record([key for key in keys if key not in balancing.strategies()])
     if keys:
-        from tests.tools import messages  # it asks this module, too
+        from tests.tools import messages  # avoids a circular import
 
         sys.exit(messages.main(keys))
 

@@ -9,7 +9,7 @@ _rows: list[tuple] = []
 
 
 def load_builtin() -> None:
-    """What `shelf.load_builtin` does to a database that has no built-in scenario yet, in a hundredth of the time."""
+    """Equivalent to `shelf.load_builtin` on a database without built-in scenarios, but 100 times faster."""
     table = Scenario._meta.db_table
     columns = [connection.ops.quote_name(field.column) for field in Scenario._meta.concrete_fields if not field.primary_key]
     with connection.cursor() as cursor:

@@ -1,4 +1,4 @@
-"""Runs that several tests read. Each is computed once in a session, whichever process of xdist asks first."""
+"""Runs shared by several tests. Each is computed once per pytest invocation, by the first xdist worker that needs it."""
 
 import json
 import os
@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 folder: list[Path] = []
-"""Where the processes of this session keep their runs; empty outside pytest."""
+"""The directory in which the pytest processes cache their runs; empty outside pytest."""
 
 
 class ComputedRun(NamedTuple):
@@ -38,7 +38,7 @@ def _kept(request: str) -> ComputedRun:
 
 
 def _compute(request: str) -> ComputedRun:
-    from simulator.runs.codec import pack  # late: the process that only starts the workers need not load the systems
+    from simulator.runs.codec import pack  # lazy import: the process that only starts the workers need not load the systems
     from simulator.scenarios import play
     from simulator.scenarios.document import parse
 

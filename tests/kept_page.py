@@ -1,4 +1,4 @@
-"""One page of the browser for many tests: its process, its caches and what it has compiled stay warm; nothing else does."""
+"""A browser page shared by many tests. Its process, caches and compiled code stay warm; everything else is reset."""
 
 from collections.abc import Iterator
 
@@ -9,15 +9,17 @@ STILL = """() => { localStorage.clear(); sessionStorage.clear(); }"""
 
 
 class KeptPage:
-    """`lend` gives the page as if it were new; `take` brings it home."""
+    """`lend` returns a clean page; `take` resets it."""
 
     def __init__(self, browser: Browser, home: str, **context):
-        """`home`: a light page of the same origin, to which it returns; `context`: options of the browser's context."""
+        """`home`: a lightweight same-origin page to return to between tests. `context`: browser context options."""
         self.browser, self.home, self.options = browser, home, {"viewport": {"width": 1280, "height": 720}} | context
         self.page: Page | None = None
 
     def lend(self) -> Page:
-        """A page without storage, cookies or sizes of others; `page.troubles`: its errors and warnings from now on."""
+        """A page with no storage, cookies or viewport size left by other tests. `page.troubles` collects its errors and warnings from here
+        on.
+        """
         if self.page is None:
             self.page = self.browser.new_context(**self.options).new_page()
             self.page.on("console", self._hear)
@@ -26,7 +28,7 @@ class KeptPage:
         return self.page
 
     def take(self, good: bool) -> None:
-        """Leave what it shows. Where a test failed, nobody knows what it left pressed or pending: the next one gets another page."""
+        """Reset the page. A failed test may leave input pressed or work pending, so the next test gets a new page."""
         if not good:
             return self.close()
         page = self.page
@@ -38,7 +40,7 @@ class KeptPage:
             except Error as error:
                 if "interrupted by another navigation" not in error.message:
                     raise
-                return self.close()  # the test ended while its page was about to load again
+                return self.close()  # the test ended just before a page reload
         page.evaluate(STILL)
         page.context.clear_cookies()
         page.context.clear_permissions()
@@ -49,13 +51,13 @@ class KeptPage:
                 other.close()
 
     def close(self) -> None:
-        """Close it, with all that it holds."""
+        """Close the page and its context."""
         if self.page is not None:
             self.page.context.close()
             self.page = None
 
     def _hear(self, message: ConsoleMessage) -> None:
-        # Chromium looks for /favicon.ico where a page names no icon, and says so late; all but the way home name theirs.
+        # Chromium requests /favicon.ico if a page declares no icon, and logs the error late. Every page except `home` declares one.
         if message.type in ("error", "warning") and not message.location["url"].endswith("/favicon.ico"):
             self._note(message.text)
 
@@ -64,7 +66,7 @@ class KeptPage:
 
 
 def lent(keeper: KeptPage, session: pytest.Session) -> Iterator[Page]:
-    """What a fixture `page` yields: the test fails where the console had an error or a warning."""
+    """The body of a `page` fixture. Fails the test on any console error or warning."""
     before = session.testsfailed
     page = keeper.lend()
     yield page

@@ -1,4 +1,4 @@
-"""A folder of one's own systems for tests: the examples of the manual as files, and nothing of them left in this process afterwards."""
+"""A custom systems folder for tests, with the manual's examples as files. Everything is unloaded from the process afterwards."""
 
 import re
 from collections.abc import Iterator
@@ -11,28 +11,28 @@ MANUAL = Path(__file__).resolve().parent.parent / "docs" / "guides"
 
 
 def example(page: str) -> str:
-    """The first program on a page of the manual."""
+    """The first Python code block on a page of the manual."""
     return re.findall(r"```python\n(.*?)```", (MANUAL / page).read_text(encoding="utf-8"), re.DOTALL)[0]
 
 
 class Folder:
-    """Files that are written and then looked at, as a person does who saves one and opens a page."""
+    """Writes files and reloads the folder, as when a user saves a file and opens a page."""
 
     def __init__(self, path: Path):
         self.path = path
 
     def save(self, name: str, text: str) -> None:
-        """Write a file, and have this process look."""
+        """Write a file and reload the folder."""
         (self.path / name).write_text(text, encoding="utf-8")
         folder.refresh(self.path)
 
     def remove(self, name: str) -> None:
-        """Take a file away, and have this process look."""
+        """Delete a file and reload the folder."""
         (self.path / name).unlink()
         folder.refresh(self.path)
 
     def said(self) -> list[str]:
-        """What is wrong with its files."""
+        """The load errors of the folder's files."""
         return [slip.sentence() for slip in folder.load_errors()]
 
 

@@ -6,9 +6,10 @@ import pytest
 
 
 def seeds(few: int, many: int, first: int = 1, pieces: int = 1) -> list:
-    """Values of a parameter: so `many` seeds from `first` on, for `make proof`, and of these the first `few`, for `make test`.
+    """Parameter values: `many` seeds starting at `first` for `make proof`, and the first `few` of them for `make test`.
 
-    pieces: the proof is split into so many cases, which different commits run. Only for a test that checks each seed by itself.
+    pieces: the number of cases that the proof is split into; different commits run different cases. Only for tests that check each seed
+    independently.
     """
     bounds = [first + many * piece // pieces for piece in range(pieces + 1)]
     proofs = [range(start, stop) for start, stop in pairwise(bounds)]

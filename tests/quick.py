@@ -1,4 +1,4 @@
-"""Runs of which only the numbers are wanted: nothing is kept for a viewer, nor hashed, which is most of a protocol's work."""
+"""Runs that produce only metrics. They skip recording for the viewer and hashing, which are most of the cost of a protocol run."""
 
 from collections.abc import Iterable
 
@@ -8,7 +8,7 @@ from simulator.scenarios.play import Playing, prepare
 
 
 def played(document: ScenarioDocument, seed: int | None = None, journal: Iterable[Action] = ()) -> Playing:
-    """A run at its end."""
+    """A completed run."""
     playing = prepare(document, seed, journal, keep=False)
     playing.rush()
     assert document.facts.kernel == "actors" or not playing.refused, "no chance is in it that could make an Action meaningless"
@@ -16,5 +16,5 @@ def played(document: ScenarioDocument, seed: int | None = None, journal: Iterabl
 
 
 def outcome(document: ScenarioDocument, seed: int | None = None, journal: Iterable[Action] = ()) -> dict:
-    """The summary that `simulate` gives, but for the digest."""
+    """The summary that `simulate` returns, except for the digest."""
     return played(document, seed, journal).summary()

@@ -1,4 +1,4 @@
-"""The files in deploy/ fit the product, and a backup brings everything back."""
+"""The files in deploy/ match the product, and a backup restores all data."""
 
 import json
 import os
@@ -30,7 +30,7 @@ def units():
     return {path.stem: dict(re.findall(r"^(\w+)=(.*)$", path.read_text(encoding="utf-8"), re.MULTILINE)) for path in UNITS}
 
 
-def test_units_and_containers_start_what_the_manual_names():
+def test_units_and_containers_run_documented_commands():
     services = yaml.safe_load((FOLDER / "compose.yaml").read_text(encoding="utf-8"))["services"]
     for process in ("web", "worker", "reconciler"):
         unit = units()[f"distviz-{process}"]["ExecStart"].removeprefix("/opt/distviz/bin/")
@@ -38,13 +38,13 @@ def test_units_and_containers_start_what_the_manual_names():
         assert unit.replace("distviz reconcile", "manage.py reconcile") in MANUAL
 
 
-def test_whatever_ends_is_started_again():
+def test_services_restart_on_exit():
     services = yaml.safe_load((FOLDER / "compose.yaml").read_text(encoding="utf-8"))["services"]
     assert {unit["Restart"] for unit in units().values()} == {"always"}
     assert {name for name, service in services.items() if service["restart"] != "unless-stopped"} == {"prepare"}
 
 
-def test_every_setting_is_one_that_the_manual_explains():
+def test_deployment_settings_are_documented():
     container = yaml.safe_load((FOLDER / "compose.yaml").read_text(encoding="utf-8"))["services"]["web"]["environment"]
     named = {line.partition("=")[0] for line in (FOLDER / "distviz.env").read_text(encoding="utf-8").splitlines() if "=" in line}
     assert {name for name in named | set(container) if f"| `{name}` |" not in MANUAL} == set()
@@ -76,7 +76,7 @@ def test_compose_passes_on_settings_and_passwords(tmp_path):
     assert all(expected.items() <= services[name]["environment"].items() for name in ("prepare", "web", "worker", "reconciler"))
 
 
-def test_a_password_beside_the_url_may_hold_any_character(monkeypatch):
+def test_password_variable_accepts_any_character(monkeypatch):
     container = compose_services()["web"]["environment"]
     for name in ("DISTVIZ_DATABASE_PASSWORD", "DISTVIZ_REDIS_PASSWORD"):
         monkeypatch.setenv(name, PASSWORD)
@@ -127,7 +127,7 @@ def test_the_tests_prefer_an_installed_postgresql_that_is_new_enough(tmp_path, m
 
 
 @pytest.mark.skipif(not shutil.which("systemd-analyze"), reason="systemd is not installed here")
-def test_systemd_understands_the_units(tmp_path):
+def test_systemd_units_are_valid(tmp_path):
     for path in (FOLDER / "systemd").iterdir():
         text = path.read_text(encoding="utf-8").replace("User=distviz", "User=root")
         (tmp_path / path.name).write_text(re.sub(r"/opt/distviz/bin/\w+", "/bin/true", text), encoding="utf-8")
@@ -161,7 +161,7 @@ print("there are", *sorted(user.username for user in User.objects.all()))
 
 @pytest.mark.proof
 @pytest.mark.parametrize("database", ["SQLite", pytest.param("PostgreSQL", marks=pytest.mark.proof)])
-def test_a_backup_brings_everything_back(database, tmp_path):
+def test_backup_and_restore_round_trip(database, tmp_path):
     server = Postgres().start() if database == "PostgreSQL" else None
     (tmp_path / "secret_key").write_text("x" * 50)
     environment = os.environ | {

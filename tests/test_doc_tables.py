@@ -1,4 +1,4 @@
-"""The manual has a page for each system, and its generated tables are those of the code."""
+"""The manual has a page for each system, and its generated tables match the code."""
 
 import re
 

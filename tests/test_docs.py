@@ -55,14 +55,14 @@ PAGES = [ROOT / "README.md", ROOT / "CHANGELOG.md", *sorted(DOCS.rglob("*.md"))]
 TEXTS = {page: page.read_text(encoding="utf-8") for page in PAGES}
 SITE, DEPLOYED = "http://127.0.0.1:8000", "https://distviz.example"
 OWN = re.compile(r"\bmy[-_]")
-"""What a reader makes by an example is called my_something; tests/systems/test_extensions.py makes it, too."""
+"""Anything a reader creates by following an example is named my_something; tests/systems/test_extensions.py creates it too."""
 
 PRELUDE = """set -eu
 curl() { command curl --fail-with-body "$@"; }
 jq() { "$PYTHON" -c 'import json, sys; print(json.load(sys.stdin)[sys.argv[1][1:]])' "$2"; }
 sleep() { exit 1; }
 """
-"""A refused request ends the script, and so does a run that is not done at once. jq need not be installed."""
+"""The script fails on a rejected request, or on a run that does not finish immediately. jq need not be installed."""
 
 
 def page(path: str) -> str:
@@ -81,13 +81,13 @@ def said(text: str) -> str:
 
 
 def anchors(text: str) -> set[str]:
-    """The names by which links reach the headings of a page, as GitHub makes them."""
+    """The anchors of a page's headings, as GitHub generates them."""
     titles = re.findall(r"^#+ (.*)$", said(text), re.MULTILINE)
     return {re.sub(r"[^\w\- ]", "", title.lower()).replace(" ", "-") for title in titles}
 
 
 def dead_links(text: str, folder: Path) -> list[str]:
-    """Links of a page in `folder` that lead nowhere in the repository."""
+    """The broken repository links of a page in `folder`."""
     found = []
     for link in re.findall(r"\]\(([^)\s]+)\)", said(text)):
         target, _sharp, anchor = link.partition("#")
@@ -99,7 +99,7 @@ def dead_links(text: str, folder: Path) -> list[str]:
 
 
 def missing_files(text: str) -> list[str]:
-    """Files and folders that a page names and that are not there. One may be named by the end of its path."""
+    """Files and directories that a page mentions but that do not exist. A path suffix counts as a match."""
     whole = re.findall(r"(?<![\w./<-])(?:simulator|static|tests|distviz|templates|docs)/[\w./-]*\w", text)
     ends = re.findall(r"`([\w./-]+\.(?:py|js|ini|json))`", text)
     files = {name(file) for file in tracked()}
@@ -110,7 +110,7 @@ def missing_files(text: str) -> list[str]:
 
 
 @pytest.mark.parametrize("file", PAGES, ids=name)
-def test_links_and_paths_lead_somewhere(file):
+def test_links_and_paths_resolve(file):
     assert dead_links(TEXTS[file], file.parent) == []
     assert missing_files(TEXTS[file]) == []
 
@@ -120,7 +120,7 @@ def test_links_and_paths_lead_somewhere(file):
     ("[a](docs/README.md#nothing)", ["docs/README.md#nothing"], []),
     ("# One thing\n[a](#one-thing) [b](README.md)", [], []), ("see `simulator/engine/gone.py`", [], ["simulator/engine/gone.py"]),
     ("`gone.js` in `engine/actor.py`", [], ["gone.js"])])
-def test_a_link_or_a_path_that_leads_nowhere_is_found(text, dead, missing):
+def test_broken_link_or_path_is_detected(text, dead, missing):
     assert (dead_links(text, ROOT), missing_files(text)) == (dead, missing)
 
 
@@ -129,7 +129,7 @@ def test_every_page_is_in_the_table_of_contents():
     assert {file.relative_to(DOCS).as_posix() for file in PAGES if DOCS in file.parents} - linked == {"README.md"}
 
 
-def test_the_two_commands_are_in_the_first_screen():
+def test_readme_starts_with_run_and_test_commands():
     head = "\n".join(TEXTS[ROOT / "README.md"].splitlines()[:20])
     assert "make run " in head and "make test " in head
 
@@ -138,14 +138,14 @@ def test_the_two_commands_are_in_the_first_screen():
 
 
 def lines(start: str) -> list[str]:
-    """The command lines of all pages that begin so, without that beginning and without comments."""
+    """The command lines on all pages that start with this prefix, without the prefix and comments."""
     found = (line.partition(" # ")[0].strip() for text in TEXTS.values() for block in blocks(text, "sh") for line in block.splitlines())
     return list(dict.fromkeys(line.removeprefix(start) for line in found if line.startswith(start)))
 
 
 @pytest.fixture
 def files(tmp_path, monkeypatch):
-    """A folder with the files that the examples name: a history, the one that the manual shows, a log, traces and a compose file."""
+    """A directory with the files that the examples use: the history shown in the manual, a log, traces and a compose file."""
     (tmp_path / "history.edn").write_text(blocks(page("guides/check-a-history.md"), "clojure")[0], encoding="utf-8")
     log = "".join(f'10.0.0.1 - - [17/May/2015:10:05:{second:02} +0000] "GET /{"a" * (second % 2)} HTTP/1.1" 200 10 "-" "-"\n'
                   for second in range(60))
@@ -157,8 +157,8 @@ def files(tmp_path, monkeypatch):
 
 
 @pytest.mark.proof
-def test_commands_of_the_manual_run(files):
-    """Those that need no service; of the others, and of those about the reader's own code, the arguments are read."""
+def test_documented_commands_run(files):
+    """Runs the commands that need no service. For the others, and those that use the reader's own code, only the arguments are parsed."""
     asked = [shlex.split(line) for line in lines(".venv/bin/python manage.py ")]
     run = [words for words in asked if words[0] in ("simulate", "hunt", "judge") and not OWN.search(" ".join(words))]
     assert {words[0] for words in run} == {"simulate", "hunt", "judge"}
@@ -170,7 +170,7 @@ def test_commands_of_the_manual_run(files):
         assert load_command_class(get_commands()[command], command).create_parser("manage.py", command).parse_args(rest)
 
 
-def test_programs_of_the_manual_are_there():
+def test_documented_programs_exist():
     every = "\n".join(TEXTS.values())
     modules = set(re.findall(r"python -m ([\w.]+)", every))
     benches = set(re.findall(r"tests\.bench ([a-z][a-z_ ]*[a-z])", every))
@@ -183,8 +183,8 @@ def test_programs_of_the_manual_are_there():
 
 @pytest.mark.proof
 @pytest.mark.parametrize("mode", ["deployed", "open"])
-def test_rest_calls_of_the_manual_succeed(files, live_server, settings, mode):
-    """All of them as one script: with a token where people sign in, in a session elsewhere. Tasks are done at once, by the server."""
+def test_documented_rest_calls_succeed(files, live_server, settings, mode):
+    """Runs all calls as one script: with a token where sign-in is required, otherwise in a session. The server runs tasks eagerly."""
     settings.DISTVIZ_OPEN = mode == "open"
     if not shutil.which("curl"):
         pytest.skip("curl is not installed")
@@ -205,7 +205,7 @@ def test_rest_calls_of_the_manual_succeed(files, live_server, settings, mode):
 
 
 @pytest.mark.proof
-def test_json_of_the_manual_is_read():
+def test_json_examples_are_valid():
     scenarios, challenges, mappings = [], [], []
     for text in (text for whole in TEXTS.values() for text in blocks(whole, "json")):
         (scenarios if "distviz-scenario" in text else challenges if "distviz-challenge" in text else mappings).append(text)
@@ -217,21 +217,21 @@ def test_json_of_the_manual_is_read():
     assert [parse_mapping(text).demand_factor for text in mappings] == [0.02]
 
 
-def test_scenarios_that_the_manual_opens_are_in_the_gallery():
+def test_documented_scenarios_are_in_the_gallery():
     titles = {document.told("en")["title"] for document in builtin().values()}
     opened = {title for text in TEXTS.values() for title in re.findall(r'Open\s"([^"]+)"', text)}
     assert len(opened) > 2 and opened <= titles
 
 
 def module(monkeypatch, folder: str, stem: str, source: str) -> ModuleType:
-    """An example as a module of `folder`, without a file."""
+    """Load an example as an in-memory module of `folder`."""
     made = ModuleType(f"{folder}.{stem}")
     monkeypatch.setitem(sys.modules, made.__name__, made)
     exec(compile(source, f"{stem}.py", "exec"), vars(made))
     return made
 
 
-def test_the_strategy_of_the_manual_looks_at_capacity(monkeypatch):
+def test_example_strategy_accounts_for_capacity(monkeypatch):
     monkeypatch.setattr(balancing, "_strategies", {})
     example, = blocks(page("guides/add-a-strategy.md"), "python")
     made = module(monkeypatch, balancing.__name__, "shortest_expected_delay", example)
@@ -240,7 +240,7 @@ def test_the_strategy_of_the_manual_looks_at_capacity(monkeypatch):
     assert balancing._strategies["shortest_expected_delay"].family == "Other"
 
 
-def test_the_protocol_of_the_manual_keeps_its_promise_and_its_bug_does_not(monkeypatch):
+def test_example_protocol_violates_invariant_only_with_planted_bug(monkeypatch):
     monkeypatch.setattr(engine_systems, "_systems", {})
     example, = blocks(page("guides/add-a-system.md"), "python")
     module(monkeypatch, "simulator.systems", "token_ring", example)

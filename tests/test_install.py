@@ -1,4 +1,4 @@
-"""Packages come from where pip would take them, whoever installs them: as wheels, for a Python that has them."""
+"""Both installers use pip's package sources and install only wheels, for a Python version that has them."""
 
 import sys
 
@@ -8,20 +8,20 @@ from distviz import install
 from distviz.install import like_pip
 
 
-def test_the_settings_of_pip_hold_for_uv():
+def test_pip_settings_apply_to_uv():
     lines = ["global.index-url='https://packages.example/simple'", "global.extra-index-url='https://a.example\\nhttps://b.example'",
              ":env:.cert='/etc/ca.pem'", "install.timeout='60'"]
     assert like_pip(lines) == (["--default-index", "https://packages.example/simple", "--index", "https://a.example", "--index",
                                 "https://b.example"], {"SSL_CERT_FILE": "/etc/ca.pem"})
 
 
-def test_a_setting_that_uv_does_not_know_leaves_the_work_to_pip():
+def test_setting_unsupported_by_uv_falls_back_to_pip():
     assert like_pip(["global.proxy='http://proxy.example:3128'"]) is None
 
 
 @pytest.fixture
 def pythons(tmp_path, monkeypatch):
-    """pythons(python3=(3, 15), ...) makes these the only commands on the PATH. Each is this Python, claiming another version."""
+    """pythons(python3=(3, 15), ...) makes these the only commands on the PATH. Each is this interpreter, reporting another version."""
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.delenv("PYTHON", raising=False)
 
@@ -41,7 +41,7 @@ def test_a_python_with_wheels_is_preferred_to_the_default_one(pythons, default):
     assert install.choose_python() == "python3.13"
 
 
-def test_without_such_a_python_the_supported_versions_are_named(pythons, monkeypatch):
+def test_unsupported_python_error_lists_supported_versions(pythons, monkeypatch):
     pythons(python3=(3, 15))
     with pytest.raises(SystemExit, match=r"needs Python 3\.11 to 3\.14 .* none was found on the PATH"):
         install.choose_python()

@@ -1,4 +1,4 @@
-"""A long run of tests that was stopped goes on where it was."""
+"""An interrupted test run resumes where it stopped."""
 
 import os
 import re
@@ -20,7 +20,7 @@ def test_third(): pass
 
 @pytest.fixture
 def play(tmp_path):
-    """play(*options, **environment) -> what pytest says about a small project: counts by word, and how it ended."""
+    """play(*options, **environment) runs pytest on a small project and returns the counts by outcome and the exit code."""
     (tmp_path / "pytest.ini").touch()
     (tmp_path / "test_small.py").write_text(TESTS)
 
@@ -35,7 +35,7 @@ def play(tmp_path):
 
 
 @pytest.mark.proof
-def test_what_passed_is_not_played_again_until_the_code_changes(play, tmp_path):
+def test_passed_tests_are_skipped_until_the_code_changes(play, tmp_path):
     assert play("--exitfirst", BROKEN="1") == ({"passed": 1, "failed": 1}, 1)
     assert play() == ({"passed": 2, "deselected": 1}, 0)
     assert play() == ({"deselected": 3}, 0), "all of it is done, and that is no failure"
@@ -44,6 +44,6 @@ def test_what_passed_is_not_played_again_until_the_code_changes(play, tmp_path):
 
 
 @pytest.mark.proof
-def test_several_processes_share_it(play):
+def test_workers_share_the_journal(play):
     assert play("--numprocesses=2", BROKEN="1") == ({"passed": 2, "failed": 1}, 1)
     assert play("--numprocesses=2") == ({"passed": 1}, 0)

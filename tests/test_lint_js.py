@@ -1,4 +1,4 @@
-"""The JavaScript linter of `make lint`: which files it checks, and that it finds mistakes."""
+"""The JavaScript linter of `make lint`: which files it checks, and that it finds errors."""
 
 from tests.test_tidy import ours
 from tests.tools.lint_js import checked_files, exempt_files, lint
@@ -26,7 +26,7 @@ def test_every_other_file_is_checked():
     assert set(checked_files()) == set(ours(".js", ".mjs")) - set(exempt_files())
 
 
-def test_planted_mistakes_are_found_and_browser_globals_are_accepted(tmp_path):
+def test_planted_errors_are_found_and_browser_globals_are_accepted(tmp_path):
     files = [tmp_path / f"{number}.js" for number in range(len(PLANTED) + 1)]
     for file, source in zip(files, [*PLANTED.values(), CORRECT], strict=True):
         file.write_text(source, encoding="utf-8")

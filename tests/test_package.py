@@ -1,4 +1,4 @@
-"""What pip installs is the whole product: the wheel, in an environment and a folder of its own."""
+"""The wheel contains the whole product, tested in a separate environment and directory."""
 
 import subprocess
 import sys
@@ -25,7 +25,7 @@ def wheel(tmp_path_factory):
 
 
 @pytest.mark.proof
-def test_the_wheel_has_every_file_that_runs_and_names_what_it_needs(wheel):
+def test_wheel_has_all_runtime_files_and_declares_dependencies(wheel):
     with ZipFile(wheel) as packed:
         names = set(packed.namelist())
         about = {name.rpartition("/")[2]: packed.read(name).decode() for name in names if ".dist-info/" in name}
@@ -39,13 +39,13 @@ def test_the_wheel_has_every_file_that_runs_and_names_what_it_needs(wheel):
 
 
 @pytest.mark.proof
-def test_a_run_is_played_by_what_was_installed_into_an_empty_folder(wheel, tmp_path):
+def test_installed_wheel_runs_a_scenario_from_an_empty_directory(wheel, tmp_path):
     programs, folder = tmp_path / "environment" / "bin", tmp_path / "empty"
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", programs.parent], check=True)
     install = [sys.executable, "-m", "pip", "--python", programs / "python", "install", "--no-deps", "--no-index", "--quiet"]
     subprocess.run([*install, wheel], check=True)
     packages = next(programs.parent.glob("lib/python*/site-packages"))
-    (packages / "needed.pth").write_text(sysconfig.get_path("purelib"))  # what it needs is there already
+    (packages / "needed.pth").write_text(sysconfig.get_path("purelib"))  # reuse the installed dependencies
     folder.mkdir()
     stack = Stack(tmp_path / "data")
     simulate = [programs / "distviz", "simulate", "raft-first-election"]
@@ -64,7 +64,7 @@ def test_a_run_is_played_by_what_was_installed_into_an_empty_folder(wheel, tmp_p
     assert list(folder.iterdir()) == []
 
 
-def test_the_overview_names_commands_that_are_there(capsys):
+def test_help_lists_existing_commands(capsys):
     from django.core.management import get_commands
 
     main([])
@@ -73,7 +73,7 @@ def test_the_overview_names_commands_that_are_there(capsys):
 
 
 @pytest.mark.proof
-def test_a_command_that_judges_loads_no_system_and_no_page():
+def test_judge_command_imports_no_heavy_modules():
     program = """
 import sys
 from distviz.__main__ import main

@@ -1,4 +1,4 @@
-"""A system and a strategy in packages of their own are found as soon as they are installed."""
+"""A system and a strategy in separate packages are discovered once installed."""
 
 import json
 import os
@@ -12,7 +12,7 @@ from tests.test_tidy import ROOT
 
 
 def plugin(folder, name: str, group: str, module: str) -> None:
-    """What pip leaves behind of a package with one entry point."""
+    """Write the metadata that pip installs for a package with one entry point."""
     about = folder / f"{name}-1.dist-info"
     about.mkdir()
     (about / "METADATA").write_text(f"Metadata-Version: 2.1\nName: {name}\nVersion: 1\n")
@@ -31,7 +31,7 @@ def examples():
 
 
 @pytest.mark.proof
-def test_a_protocol_of_a_package_runs_with_its_own_scenario(tmp_path, examples):
+def test_plugin_protocol_runs_its_bundled_scenario(tmp_path, examples):
     (tmp_path / "token_ring" / "scenarios").mkdir(parents=True)
     (tmp_path / "token_ring" / "__init__.py").write_text(examples["token_ring.py"])
     scenario = {"format": "distviz-scenario/1", "system": "token_ring", "title": "One token", "text": "It goes round.", "duration_s": 5}
@@ -42,7 +42,7 @@ def test_a_protocol_of_a_package_runs_with_its_own_scenario(tmp_path, examples):
 
 
 @pytest.mark.proof
-def test_a_strategy_of_a_package_balances(tmp_path, examples):
+def test_plugin_strategy_serves_requests(tmp_path, examples):
     (tmp_path / "shortest_expected_delay.py").write_text(examples["shortest_expected_delay.py"])
     plugin(tmp_path, "shortest", "distviz.strategies", "shortest_expected_delay")
     chosen = ("strategy.name=shortest_expected_delay", "duration_s=1", "warm_up_s=0")
@@ -51,7 +51,7 @@ def test_a_strategy_of_a_package_balances(tmp_path, examples):
 
 
 @pytest.mark.proof
-def test_a_package_that_cannot_be_used_is_named(tmp_path):
+def test_broken_plugin_is_named_in_error(tmp_path):
     (tmp_path / "broken.py").write_text("import nothing_of_the_kind\n")
     plugin(tmp_path, "broken-ring", "distviz.systems", "broken")
     done = ran(tmp_path, "simulate", "calm")

@@ -1,4 +1,4 @@
-"""The lock files are complete and inside the ranges of pyproject.toml. No network: what a package needs is read from the installed one."""
+"""The lock files are complete and within the ranges of pyproject.toml. No network: dependencies are read from the installed packages."""
 
 from functools import cache
 from importlib import metadata

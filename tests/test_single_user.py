@@ -1,4 +1,4 @@
-"""`distviz run` itself: work survives the loss of cookies, sessions and the secret key."""
+"""`distviz run` end to end: saved work survives the loss of cookies, sessions and the secret key."""
 
 import json
 import sys

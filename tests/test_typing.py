@@ -1,4 +1,4 @@
-"""New source has real types and real names."""
+"""New code has specific types and descriptive names."""
 
 import re
 

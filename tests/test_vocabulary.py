@@ -1,4 +1,4 @@
-"""Visible texts and the manual use the field's terms. These words are not the field's, or are second words for one thing."""
+"""User-visible text and the manual use the field's terms. The words listed here are nonstandard, or duplicate another term."""
 
 import json
 import re
@@ -62,7 +62,7 @@ def interface() -> Iterator[tuple[str, str]]:
 def documents() -> Iterator[tuple[str, str]]:
     for file in sorted(messages.ROOT.glob("simulator/**/*.json")):
         document = json.loads(file.read_bytes())
-        if file.name == "concepts.json":  # its synonyms are what people may type
+        if file.name == "concepts.json":  # its synonyms are search terms that users may type
             document = [concept["definition"] for concept in document.values()]
         yield from ((file.name, text) for text in bilingual(document))
 
@@ -84,11 +84,11 @@ def test_a_dialect_word_is_found(text):
 
 
 @pytest.mark.parametrize("text", ["An acceptor promises.", "Little's law", "SLO: {promise}", "`law` is the distribution", "amend"])
-def test_the_fields_own_use_of_such_a_word_is_not(text):
+def test_standard_technical_usage_is_allowed(text):
     assert not dialect_in(text)
 
 
-def test_former_texts_lead_to_current_ones_and_are_compiled():
+def test_former_texts_map_to_current_ones_and_are_compiled():
     chinese = polib.pofile(str(messages.CATALOGUES / "django.po"))
     current = {entry.msgid for entry in chinese}
     assert [former for former, text in former_texts.reworded().items() if text not in current] == [], "give them today's wording"

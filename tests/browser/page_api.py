@@ -4,7 +4,7 @@ from playwright.sync_api import Page
 
 
 def post(page: Page, path: str, body: dict, home: str = "/") -> dict:
-    """Post JSON as a page of the product would."""
+    """POST JSON as the product's pages do."""
     page.goto(home)
     token = next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "csrftoken")
     answer = page.request.post(path, data=body, headers={"X-CSRFToken": token})
@@ -13,7 +13,7 @@ def post(page: Page, path: str, body: dict, home: str = "/") -> dict:
 
 
 def mark(page: Page, name: str) -> float:
-    """When the page set a mark, in ms of the wall clock; waits for it."""
+    """Wait for a performance mark and return its wall-clock time in ms."""
     return page.evaluate("performance.timeOrigin") + entry(page, name)["startTime"]
 
 

@@ -1,4 +1,4 @@
-"""axe finds nothing that stands in anybody's way on any page: light and dark, on a desk and on a phone."""
+"""Accessibility audit of every page with axe: light and dark themes, desktop and mobile."""
 
 import re
 from collections.abc import Iterator
@@ -35,7 +35,7 @@ STAGES = ["Round robin with one slow server", "Paxos: duelling proposers cause a
 
 
 def barriers(page: Page, within: dict | None = None, **options) -> Iterator[str]:
-    """What axe finds on the page as it stands, or on a part of it, a line for each thing; `options`: axe's own."""
+    """Yield one line per axe violation on the page, or on a part of it. `options` are passed to axe."""
     for width, height, theme in VIEWS:
         page.set_viewport_size({"width": width, "height": height})
         page.emulate_media(color_scheme=theme, reduced_motion="reduce")
@@ -46,7 +46,7 @@ def barriers(page: Page, within: dict | None = None, **options) -> Iterator[str]
 
 
 def post(page: Page, path: str, **body) -> dict:
-    """Post JSON as the page's own scripts do it; the JSON that comes back."""
+    """POST JSON as the page's scripts do and return the JSON response."""
     token = page.locator("input[name=csrfmiddlewaretoken]").first.get_attribute("value")
     answer = page.request.post(path, data=body, headers={"X-CSRFToken": token, "Referer": page.url})
     assert answer.ok, answer.text()
@@ -54,21 +54,21 @@ def post(page: Page, path: str, **body) -> dict:
 
 
 @pytest.mark.parametrize("path", FOR_ALL)
-def test_nothing_on_a_page_keeps_a_visitor_out(page, path):
+def test_page_has_no_accessibility_violations(page, path):
     page.goto(path)
     assert list(barriers(page)) == []
-    page.troubles.clear()  # that the way to nowhere is not found
+    page.troubles.clear()  # the expected 404 for /nowhere/
 
 
-def test_nothing_in_the_description_of_the_interface_keeps_a_visitor_out(page):
+def test_api_docs_have_no_accessibility_violations(page):
     page.goto("/api/docs/")
     assert list(barriers(page, rules={"color-contrast": {"enabled": False}})) == []
-    # Comparing the colours of all texts takes minutes, and its parts are all alike.
+    # Checking the contrast of all text takes minutes, and the sections are all alike.
     assert list(barriers(page, {"include": [["header"], ["details[open]:first-of-type"]]})) == []
 
 
 @pytest.mark.parametrize("title", STAGES)
-def test_nothing_on_a_stage_keeps_a_visitor_out(page, title):
+def test_stage_has_no_accessibility_violations(page, title):
     page.emulate_media(reduced_motion="reduce")
     run_scenario(page, title)
     wait_until_done(page, f"/api{re.search('/runs/[^/]+/', page.url).group()}")
@@ -80,7 +80,7 @@ def test_nothing_on_a_stage_keeps_a_visitor_out(page, title):
     assert found == []
 
 
-def test_nothing_on_a_comparison_keeps_a_visitor_out(page):
+def test_comparison_has_no_accessibility_violations(page):
     page.goto("/runs/")
     names = "round_robin", "random", "least_connections", "peak_ewma"
     lanes = [{"title": name, "config": {"strategy": {"name": name}}} for name in names]
@@ -95,7 +95,7 @@ def test_nothing_on_a_comparison_keeps_a_visitor_out(page):
     assert found == []
 
 
-def test_nothing_in_what_one_has_found_out_keeps_a_visitor_out(page):
+def test_result_pages_have_no_accessibility_violations(page):
     page.goto("/runs/")
     axes = [{"path": "strategy", "values": [{"name": "random"}, {"name": "least_connections"}]},
             {"path": "arrivals.rate_per_s", "values": [60, 110]}]
@@ -115,7 +115,7 @@ def test_nothing_in_what_one_has_found_out_keeps_a_visitor_out(page):
     assert found == []
 
 
-def test_nothing_in_what_one_has_brought_keeps_a_visitor_out(page):
+def test_upload_pages_have_no_accessibility_violations(page):
     page.goto("/recordings/")
     log = "time,work_ms\n" + "".join(f"{at / 10},{20 + at % 7}\n" for at in range(600))
     page.locator("#file").set_input_files(file_of(log, "a-minute.csv"))
@@ -131,9 +131,9 @@ def test_nothing_in_what_one_has_brought_keeps_a_visitor_out(page):
     assert found == []
 
 
-def test_nothing_in_the_administration_keeps_staff_out(staff):
+def test_admin_has_no_accessibility_violations(staff):
     found = []
-    for path in FOR_STAFF:  # signed in once: nobody may do so more than ten times a minute
+    for path in FOR_STAFF:  # sign in only once: the rate limit is ten sign-ins a minute
         staff.goto(path)
         assert staff.troubles == []
         found += barriers(staff)

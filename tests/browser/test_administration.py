@@ -1,4 +1,4 @@
-"""Staff write a scenario, run it, put it on the home page and take that back: all with the forms, none of it as JSON."""
+"""Staff create a scenario, run it, add it to the home page and revert that, using only forms and no JSON."""
 
 import re
 

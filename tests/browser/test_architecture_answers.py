@@ -1,4 +1,4 @@
-"""What somebody who has drawn an architecture learns of it: the load that it carries, its size and price, and what a fault costs whom."""
+"""Results for an architecture diagram: maximum load, sizing and cost, and the impact of a fault by request type."""
 
 import json
 
@@ -12,7 +12,7 @@ pytestmark = pytest.mark.proof
 
 
 def bakery() -> dict:
-    """Bread is kept in a cache, cakes are baked each time; names as somebody would choose them."""
+    """A diagram with user-chosen names, in which bread requests are cached and cake requests are not."""
     def sold(name: str, part: str) -> dict:
         return {"name": name, "steps": [{"do": "work", "time": at_rate(200)}, {"do": "call", "part": part, "endpoint": "read"}]}
 
@@ -27,7 +27,7 @@ def bakery() -> dict:
 
 
 def posted(page: Page, path: str, body: dict) -> dict:
-    """What the product says to a POST of the visitor whose page it is."""
+    """POST as the page's user and return the JSON response."""
     token = next(cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "csrftoken")
     headers = {"Content-Type": "application/json", "X-CSRFToken": token, "Referer": page.url}
     said = page.request.post(path, data=json.dumps(body), headers=headers)
@@ -36,20 +36,20 @@ def posted(page: Page, path: str, body: dict) -> dict:
 
 
 def asked(page: Page, kind: str = "grid") -> None:
-    """The form of an experiment with the bakery."""
+    """Open the experiment form for the bakery scenario."""
     page.goto("/")
     page.goto(f"/experiments/new/?scenario={posted(page, '/api/scenarios/', {'document': bakery()})['key']}&kind={kind}")
 
 
 def varied(page: Page, name: str, values: str) -> None:
-    """One more axis, with these values."""
+    """Add an axis with these values."""
     page.get_by_label("Vary another option").select_option(label=name)
     axis = page.get_by_role("region", name=name)
     axis.get_by_label("a list").check()
     axis.get_by_label("Values", exact=True).fill(values)
 
 
-def test_a_drawing_says_what_load_it_carries(page):
+def test_experiment_reports_max_load_within_slo(page):
     asked(page)
     load = page.get_by_role("region", name="hungry › Arrivals › Rate")
     load.get_by_label("a list").check()
@@ -64,7 +64,7 @@ def test_a_drawing_says_what_load_it_carries(page):
         "with counter: Instances 1 it is 120 requests/s.")
 
 
-def test_a_drawing_says_how_many_instances_it_takes_and_what_they_cost(page):
+def test_sizing_reports_instance_count_and_cost(page):
     asked(page, "sizing")
     varied(page, "hungry › Arrivals › Rate", "180")
     page.get_by_role("button", name="Find the number of instances").click()
@@ -73,7 +73,7 @@ def test_a_drawing_says_how_many_instances_it_takes_and_what_they_cost(page):
     expect(page.locator(".experiment-sentence")).to_contain_text("is 2, with 180 requests/s. The total cost is 2 per hour.")
 
 
-def test_the_largest_load_can_be_looked_for(page):
+def test_sizing_finds_maximum_load(page):
     asked(page, "sizing")
     page.get_by_label("Search for").select_option(label="maximum: hungry › Arrivals › Rate")
     for name, value in (("From", "100"), ("To", "107"), ("Maximum seeds", "5")):
@@ -83,13 +83,13 @@ def test_the_largest_load_can_be_looked_for(page):
     expect(page.locator(".experiment-sentence")).to_contain_text("within 80 ms is 107 requests/s or more.")
 
 
-def test_whoever_kills_a_cache_reads_whom_it_cost_what(page):
+def test_cache_crash_shows_impact_by_request_type(page):
     page.goto("/")
     run = posted(page, "/api/runs/", {"document": bakery()})
     branch = posted(page, f"/api/runs/{run['id']}/branch/", {"at_ns": 15_000_000_000, "action": {"kind": "crash", "target": "shelf-0"}})
     page.goto(f"/runs/{branch['id']}/?t=16")
     table = page.get_by_role("table", name="Impact by request type")
     bread, cake = (table.get_by_role("row", name=f"counter.{name}").get_by_role("cell") for name in ("bread", "cake"))
-    expect(bread).to_have_text(["33.9 ms", "51.2 ms"])  # it comes from the cellar now
+    expect(bread).to_have_text(["33.9 ms", "51.2 ms"])  # served by the database after the cache crash
     before, after = cake.all_inner_texts()
     assert before == after

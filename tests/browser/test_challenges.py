@@ -1,4 +1,4 @@
-"""A challenge is solved on the stage, handed in, and seen by the teacher, who did nothing but give out a link."""
+"""A challenge is solved on the stage, submitted, and seen by the teacher, who only had to share a link."""
 
 import re
 from collections.abc import Iterator
@@ -14,7 +14,7 @@ from tests.conftest import PATIENCE_MS
 
 @pytest.fixture
 def teacher(browser: Browser, page: Page) -> Iterator[Page]:
-    """Another visitor, who has given a challenge to a class."""
+    """The page of a second user, who has assigned a challenge to a class."""
     context = browser.new_context(base_url=page.stack.url)
     other = context.new_page()
     other.set_default_timeout(PATIENCE_MS)
@@ -28,7 +28,7 @@ def teacher(browser: Browser, page: Page) -> Iterator[Page]:
 
 
 def begin(page: Page, link: str) -> None:
-    """Open the teacher's link, and start what it leads to."""
+    """Open the teacher's link and start the challenge."""
     page.goto(link)
     page.get_by_role("link", name="Raft: two leaders at the same time").click()
     page.get_by_role("button", name="Start").click()
@@ -36,7 +36,7 @@ def begin(page: Page, link: str) -> None:
 
 
 @pytest.mark.proof
-def test_a_challenge_is_solved_by_keyboard_handed_in_and_in_the_teachers_list(page, teacher):
+def test_challenge_is_solved_by_keyboard_and_submitted_to_teacher(page, teacher):
     begin(page, teacher.url)
     panel = page.get_by_role("region", name="Challenge")
     expect(panel).to_contain_text("0 of 1 met")
@@ -49,7 +49,7 @@ def test_a_challenge_is_solved_by_keyboard_handed_in_and_in_the_teachers_list(pa
     page.keyboard.press("i")
     expect(panel).to_contain_text("Solved!")
     solution = run_id(page)
-    page.reload()  # the panel is still there, and knows for whom it is played
+    page.reload()  # the panel and its assignment survive a reload
     panel.get_by_label("Your name").fill("Ada Lovelace")
     panel.get_by_role("button", name="Submit").click()
     expect(panel).to_contain_text("Submitted: Week 3")
@@ -64,7 +64,7 @@ def test_a_challenge_is_solved_by_keyboard_handed_in_and_in_the_teachers_list(pa
 
 
 @pytest.mark.proof
-def test_nothing_in_a_challenge_or_an_assignment_keeps_a_visitor_out(page, teacher):
+def test_challenge_and_assignment_have_no_accessibility_violations(page, teacher):
     begin(page, teacher.url)
     expect(page.get_by_role("region", name="Challenge")).to_contain_text("0 of 1 met")
     assert list(barriers(page, {"include": [[".challenge-panel"]]})) == []

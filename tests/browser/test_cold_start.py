@@ -1,4 +1,4 @@
-"""An installation that starts with an empty Numba cache. Compiling takes minutes, so all proofs of a cold start share one."""
+"""An installation that starts with an empty Numba cache. Compiling takes minutes, so all cold start tests share one installation."""
 
 import json
 
@@ -35,7 +35,7 @@ def cold(tmp_path_factory):
         stack.stop()
 
 
-def test_a_diagram_is_sized_with_the_defaults_of_the_form_after_a_cold_start(cold, browser):
+def test_default_diagram_sizing_works_after_cold_start(cold, browser):
     assert json.loads((cold.var / "compiler.json").read_text()) == 1
     with browser.new_context(base_url=cold.url) as context:
         page = context.new_page()

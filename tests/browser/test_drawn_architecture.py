@@ -1,4 +1,4 @@
-"""An architecture drawn by hand, run, and broken: what requests then wait for has a name."""
+"""Draw an architecture, run it and inject a fault: the bottleneck is reported."""
 
 import re
 from itertools import pairwise
@@ -23,7 +23,7 @@ def drag(page, source, target):
     expect(page.get_by_role("status").filter(has_text=f"“{source}” now calls “{target}”.")).to_be_visible()
 
 
-def test_who_draws_six_parts_runs_them_and_kills_the_cache_reads_that_the_store_is_what_requests_wait_for(page):
+def test_cache_crash_in_drawn_diagram_moves_bottleneck_to_database(page):
     page.set_viewport_size({"width": 1440, "height": 1200})
     page.goto("/scenarios/architecture-shop-checkout/")
     page.get_by_role("button", name="New diagram").click()

@@ -1,4 +1,4 @@
-"""The first minute: something plays, a click breaks it, and the real run goes on from there."""
+"""The home page: a demo plays, a click injects a fault, and a real run continues from that point."""
 
 import re
 
@@ -9,11 +9,11 @@ from tests.browser.conftest import run_id, wait_until_done
 
 
 @pytest.mark.proof
-def test_a_stranger_crashes_a_server_on_the_home_page_and_watches_what_follows(page):
+def test_crashing_a_server_on_home_page_opens_a_branch(page):
     page.goto("/")
     page.get_by_role("region", name="Round robin").get_by_role("button", name="Crash server-4").click()
     page.wait_for_url(re.compile("/compare/[0-9a-f-]{36}/"))
-    expect(page.get_by_role("button", name="Pause", exact=True)).to_be_visible()  # it goes on by itself
+    expect(page.get_by_role("button", name="Pause", exact=True)).to_be_visible()  # playback continues automatically
     expect(page.get_by_role("slider", name="Time")).to_be_visible()
     branch = wait_until_done(page, f"/api/comparisons/{run_id(page)}/")
     journals = [[(action["kind"], action["target"]) for action in lane["journal"]] for lane in branch["runs"]]
@@ -31,7 +31,7 @@ def test_a_question_runs_its_scenario(page):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("size", [{"width": 1440, "height": 900}, {"width": 390, "height": 844}])
-def test_the_tools_are_a_menu_for_the_mouse_and_the_keyboard(page, size):
+def test_tools_menu_works_with_mouse_and_keyboard(page, size):
     page.set_viewport_size(size)
     page.goto("/runs/")
     menu = page.get_by_role("navigation", name="Main").locator("summary")
@@ -48,7 +48,7 @@ def test_the_tools_are_a_menu_for_the_mouse_and_the_keyboard(page, size):
 
 
 @pytest.mark.proof
-def test_on_a_phone_run_is_under_the_title(page):
+def test_run_button_is_near_top_on_mobile(page):
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/scenarios/raft-isolated-leader/")
     button = page.get_by_role("button", name="Run", exact=True).first

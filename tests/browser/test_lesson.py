@@ -1,4 +1,4 @@
-"""Follow me: a teacher and two others, of whom one breaks away with a branch and one loses the connection."""
+""""Follow me" with a teacher and two students: one creates a branch and the other loses the connection."""
 
 import re
 
@@ -11,7 +11,7 @@ from tests.conftest import PATIENCE_MS
 
 @pytest.fixture
 def others(page, kept):
-    """Two more people, each with a browser of their own."""
+    """Pages for two students, each in a separate browser context."""
     contexts = [kept.browser.new_context(**kept.options) for _ in range(2)]
     pages = [context.new_page() for context in contexts]
     for student in pages:
@@ -22,17 +22,17 @@ def others(page, kept):
 
 
 def strip(page: Page):
-    """The line that says whom one follows, or who follows."""
+    """The status bar that shows whom the user follows, or the user's followers."""
     return page.locator(".lesson-strip")
 
 
 def stands_at(page: Page, at_s: str) -> None:
-    """Wait until the cursor is there."""
+    """Wait until the timeline cursor is at `at_s`."""
     expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuenow", at_s)
 
 
 def crash_a_server(page: Page) -> None:
-    """By keyboard: to the first server, and C."""
+    """Select the first server with the keyboard and press C."""
     page.get_by_role("application").focus()
     heading = page.get_by_role("complementary", name="Inspector").get_by_role("heading", level=2)
     for _ in range(10):
@@ -45,7 +45,7 @@ def crash_a_server(page: Page) -> None:
 
 
 @pytest.mark.proof
-def test_a_class_follows_one_breaks_away_and_one_comes_back(page, others):
+def test_students_follow_branch_off_and_reconnect(page, others):
     curious, unlucky = others
     run = run_scenario(page, "Raft: figure 8 without the commit rule")
     page.get_by_role("button", name="Pause").click()

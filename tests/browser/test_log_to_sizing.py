@@ -1,4 +1,4 @@
-"""From the log of an ingress to a number of servers that one can defend, in a few clicks and keys."""
+"""From an ingress log to a defensible server count, in a few clicks and keystrokes."""
 
 import re
 from pathlib import Path
@@ -16,7 +16,7 @@ WIDTH = "document.documentElement.scrollWidth"
 
 
 class Hand:
-    """A person: counts what is clicked and typed."""
+    """A simulated user that counts its clicks and keystrokes."""
 
     def __init__(self, page: Page):
         self.page, self.done = page, 0
@@ -33,14 +33,14 @@ class Hand:
 
 
 def ingress_log(file: Path) -> None:
-    """Eight thousand requests that 15 servers answered, as ingress-nginx writes them: whole seconds, all of it upstream time."""
+    """Write an ingress-nginx log of 8,000 requests served by 15 servers: timestamps in whole seconds, all latency as upstream time."""
     truth = played("power_of_two", 15, 0.66, seed=9)
     requests = [Asked(BEGIN_MS + int(start) // MS, int(took) // MS, 200, "GET", "/checkout")
                 for start, took in zip(truth.start, truth.duration, strict=True)]
     file.write_text(KINDS["ingress-nginx"].text(requests))
 
 
-def test_the_pages_of_a_log_are_no_wider_than_a_phone(page, tmp_path):
+def test_recording_pages_fit_mobile_viewport(page, tmp_path):
     ingress_log(tmp_path / "ingress.log")
     page.set_viewport_size({"width": 390, "height": 844})
     page.goto("/recordings/")
@@ -58,7 +58,7 @@ def test_the_pages_of_a_log_are_no_wider_than_a_phone(page, tmp_path):
     assert page.evaluate(WIDTH) == 390
 
 
-def test_an_ingress_log_becomes_a_sizing_with_calibration_and_objective(page, tmp_path):
+def test_ingress_log_to_sizing_report_with_calibration_and_slo(page, tmp_path):
     ingress_log(tmp_path / "ingress.log")
     hand = Hand(page)
     page.goto("/recordings/")

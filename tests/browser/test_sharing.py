@@ -1,4 +1,4 @@
-"""A run that travels: one HTML file on a disk with the network off, and a frame on somebody else's page."""
+"""Sharing a run: as a single HTML file opened offline, and as an iframe on a third-party page."""
 
 import re
 import threading
@@ -19,7 +19,7 @@ NOBODY = "00000000-0000-4000-8000-000000000000"
 
 @pytest.fixture
 def quiet(browser):
-    """quiet(**options) -> a page of a browser that knows nobody, and what went wrong in it."""
+    """quiet(**options) -> a page in a fresh browser context that records its errors."""
     contexts = []
 
     def new(**options):
@@ -39,7 +39,7 @@ def quiet(browser):
 
 @pytest.fixture
 def elsewhere(tmp_path):
-    """A folder, and the address at which another server than ours gives what is in it."""
+    """A directory, and the URL of a separate HTTP server that serves it."""
     server = ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=str(tmp_path)))
     threading.Thread(target=server.serve_forever, daemon=True).start()
     yield tmp_path, f"http://127.0.0.1:{server.server_address[1]}"
@@ -48,7 +48,7 @@ def elsewhere(tmp_path):
 
 
 def leads_through_the_run(stage) -> None:
-    """Scrub, step, ask why and look at another view, on a page or in a frame that only shows."""
+    """Scrub, step, open "Why?" and switch views on a read-only page or frame."""
     expect(stage.locator("caption").filter(has_text="Nodes at").first).to_be_attached()
     assert [name for name in stage.get_by_role("button").all_inner_texts() if ACTING.match(name)] == []
     expect(stage.locator(".transport-now")).to_have_text(f"{BROKEN_S:.3f} s")
@@ -60,7 +60,7 @@ def leads_through_the_run(stage) -> None:
 
 
 @pytest.mark.proof
-def test_a_run_plays_from_a_file_with_the_network_off(page, quiet, tmp_path):
+def test_exported_html_plays_offline(page, quiet, tmp_path):
     run_scenario(page, SCENARIO)
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     page.get_by_role("button", name="Share this", exact=True).click()
@@ -84,7 +84,7 @@ def test_a_run_plays_from_a_file_with_the_network_off(page, quiet, tmp_path):
 
 
 @pytest.mark.proof
-def test_a_run_is_framed_by_a_foreign_page(page, quiet, stack, elsewhere):
+def test_run_embeds_in_cross_origin_iframe(page, quiet, stack, elsewhere):
     run_scenario(page, SCENARIO)
     run = run_id(page)
     token = page.locator("input[name=csrfmiddlewaretoken]").first.get_attribute("value")
@@ -104,5 +104,5 @@ def test_a_run_is_framed_by_a_foreign_page(page, quiet, stack, elsewhere):
     with blog.context.expect_page() as opened:
         framed.get_by_role("link", name="Open in distviz").click()
     assert opened.value.url.startswith(f"{stack.url}/runs/{run}/?t={BROKEN_S}")
-    with blog.expect_console_message(lambda message: "frame-ancestors 'none'" in message.text):  # all else stays out of frames
+    with blog.expect_console_message(lambda message: "frame-ancestors 'none'" in message.text):  # other pages cannot be framed
         blog.goto(f"{address}/trap.html")

@@ -24,14 +24,14 @@ def replay(page):
 
 
 def answer(page, accept, act):
-    """Do `act`, and answer the question that it raises."""
+    """Call `act`, and accept or dismiss the confirmation dialog that it opens."""
     with page.expect_event("dialog") as asked:
         page.once("dialog", lambda dialog: dialog.accept() if accept else dialog.dismiss())
         act()
     assert "private recordings: payroll" in asked.value.message
 
 
-def test_the_visibility_changes_only_after_a_yes(page, replay):
+def test_visibility_change_needs_confirmation(page, replay):
     select = page.locator("#own-visibility")
     answer(page, False, lambda: select.select_option("unlisted"))
     expect(select).to_have_value("private")
@@ -41,7 +41,7 @@ def test_the_visibility_changes_only_after_a_yes(page, replay):
     assert page.request.get(replay).json()["visibility"] == "unlisted"
 
 
-def test_a_shared_copy_is_saved_only_after_a_yes(page, replay):
+def test_saving_a_shared_copy_needs_confirmation(page, replay):
     original = page.url
     page.get_by_role("button", name="Save as scenario…").click()
     page.locator("#save-visibility").select_option("unlisted")

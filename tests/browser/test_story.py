@@ -1,4 +1,4 @@
-"""A story played to its end in the running product: what it asks for at last makes a branch."""
+"""Play a story to its end in the running product: the action suggested by its last beat creates a branch."""
 
 import pytest
 from playwright.sync_api import expect
@@ -14,7 +14,7 @@ NEXT_AND_SKIP = """async (button) => {
 
 
 @pytest.mark.proof
-def test_a_visitor_plays_the_story_of_the_slow_server_to_its_end(page):
+def test_last_beat_of_slow_server_story_creates_a_branch(page):
     told = run_scenario(page, "Round robin with one slow server")
     panel = page.get_by_role("region", name="What is happening")
     for number in (1, 2, 3, 4):

@@ -1,4 +1,4 @@
-"""An experiment of a system's own metrics as a person makes it: from the form to the stage."""
+"""Experiments on system-specific metrics, end to end: from the form to the stage."""
 
 import re
 
@@ -11,7 +11,7 @@ pytestmark = pytest.mark.proof
 OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served|sustain|objective|\bSLO\b|requests", re.IGNORECASE)
 
 
-def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opened(page):
+def test_speculative_execution_experiment_and_opening_worst_seed(page):
     page.goto("/experiments/new/?scenario=mapreduce-slow-disk&kind=sizing")
     page.get_by_label("Seeds", exact=True).fill("4")
     expect(page.get_by_text("2 × 3 × 4 seeds = 24 replications across 6 configurations.")).to_be_visible()
@@ -36,7 +36,7 @@ def test_backup_copies_are_compared_under_many_seeds_and_the_worst_seed_is_opene
     assert run["seed"] == said["cells"][-1]["worst"]["seed"]
 
 
-def test_an_option_that_may_be_empty_is_tried_empty_too(page):
+def test_nullable_option_accepts_none_as_axis_value(page):
     page.goto("/experiments/new/?scenario=edge-raw-or-means")
     page.get_by_label("Values", exact=True).fill("none, 5")
     page.get_by_label("Seeds", exact=True).fill("2")

@@ -10,7 +10,7 @@ from tests.importers.traces.written import Piece, numbered, otlp
 pytestmark = pytest.mark.proof
 
 
-def test_traces_chosen_under_import_open_as_a_scenario_and_run(page, tmp_path):
+def test_imported_traces_open_as_a_scenario_and_run(page, tmp_path):
     requests = [Piece("shop", "GET /orders", at, at + 30_400, "server", children=[
         Piece("shop", "look", at + 5000, at + 25_400, "client", children=[Piece("stock", "look", at + 5200, at + 25_200, "server")])])
         for at in range(0, 2_000_000, 100_000)]

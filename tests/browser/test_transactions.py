@@ -1,11 +1,11 @@
-"""A history of transactions is dropped, and the page says which level is broken, by what, and shows it."""
+"""For a transaction history, the page reports which isolation level is violated and visualizes the anomaly."""
 
 import pytest
 from playwright.sync_api import expect
 
 
 @pytest.mark.proof
-def test_write_skew_is_named_drawn_told_and_shown_in_time(page):
+def test_write_skew_is_reported_and_visualized(page):
     page.goto("/judge/")
     page.get_by_role("button", name="Show a transaction example").click()
     region = page.get_by_role("region", name="Transaction isolation")

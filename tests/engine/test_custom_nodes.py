@@ -1,4 +1,4 @@
-"""A field of a custom node either works or is refused by name, whatever it is called and whatever it holds."""
+"""A field of a custom node, whatever its name and value, either works or is rejected with an error that names it."""
 
 import logging
 import random
@@ -75,7 +75,9 @@ def again(facts, keep=True):
 
 
 def survive(run):
-    """Do every fault to peer-0, 5 ms apart, and record the run as the stage would; its ticks in the 5 ms after each."""
+    """Inject each fault into peer-0, 5 ms apart, and record the run as for the stage. Return the node's ticks in the 5 ms after each
+    fault.
+    """
     node, ticks = run.cluster.nodes["peer-0"], {}
     run.advance(5 * MS)
     for kind, params in FAULTS:
@@ -118,12 +120,12 @@ def test_an_equal_value_of_another_type_is_a_change(keep, before, after, is_chan
 
 
 @pytest.mark.parametrize("name", ["Start", "Restart"])
-def test_a_message_whose_handler_is_the_engines_is_refused_by_name(name):
+def test_message_name_clashing_with_engine_handler_is_rejected(name):
     with pytest.raises(NodeError, match=f"The message name {name} clashes with on_{name.lower()}"):
         again(replace(start().facts, messages=(NamedTuple(name, [("body", int)]),)))
 
 
-def test_two_properties_with_one_name_are_reported_apart():
+def test_same_name_properties_are_reported_separately():
     limits = [always("Few ticks.", watch=("ticks",))(lambda world, most=most: Breach("Many.") if world.node.ticks > most else None)
               for most in (99, 1)]
     run = again(replace(start().facts, properties=with_distinct_keys(limits)))
@@ -145,7 +147,7 @@ def test_two_properties_with_one_name_are_reported_apart():
     {"begin": "self.role = 'peer'"},
     {"begin": "self.role = 'peer'", "role": ""},
 ])
-def test_a_free_name_changes_nothing_about_faults(parts, keep):
+def test_unreserved_names_do_not_affect_faults(parts, keep):
     expected = survive(start(keep=keep))
     assert expected["pause"] == expected["crash"] == 0 < expected["restart"]
     assert survive(start(keep=keep, **parts)) == expected
@@ -162,7 +164,7 @@ def test_a_field_called_state_is_shown_watched_and_persisted():
     assert ("restart", "peer-0", "") in run.actions()
 
 
-def test_the_nemesis_strikes_nodes_with_a_field_called_state_as_it_does_others():
+def test_field_called_state_does_not_affect_nemesis():
     def faults(**parts):
         options = toys.Config.model_validate({"nemesis": {"rate_per_s": 100.0, "mean_duration_ms": 10.0}})
         run = Protocol(start(**parts).facts, options, 1, toys.WHOLE, {})
@@ -173,7 +175,7 @@ def test_the_nemesis_strikes_nodes_with_a_field_called_state_as_it_does_others()
     assert {"down", "paused"} <= {state for _at_ns, _node, state in faults()}
 
 
-def test_without_such_a_field_state_says_whether_the_node_runs():
+def test_state_defaults_to_node_health():
     run = start(tick="self.saw = (self.state, self.index, self.id, self.options.peers, self.roster['peer'], self.below(1))")
     run.advance(2 * MS)
     run.apply(Action(run.now_ns, "pause", "peer-0"))
@@ -188,7 +190,7 @@ def test_every_attribute_of_node_is_reserved_a_method_or_documented():
 
 
 @pytest.mark.parametrize("name", RESERVED)
-def test_a_reserved_name_is_refused_wherever_it_is_used(name):
+def test_reserved_name_is_rejected_everywhere(name):
     mixin = type("Mixin", (), {name: 0})
     for parts in ({"begin": f"self.{name} = 0"}, {"tick": f"setattr(self, '{name}', ())", "keep": False}, {name: 0},
                   {name: lambda self: 0}, {"durable": (name,)}, {"bases": (mixin, Node)}, {"bases": (Node, mixin)},
@@ -206,11 +208,11 @@ def test_a_reserved_name_is_refused_wherever_it_is_used(name):
     ({"durable": "ticks", "tick": "self.persist()"}, "Mine.durable must be a tuple"),
     ({"durable": ("term",), "term": 0, "tick": "self.persist()"}, "Mine.term is persisted but is not a field"),
 ])
-def test_other_clashes_are_refused(parts, said):
+def test_other_clashes_are_rejected(parts, said):
     assert refusal(**parts).startswith(said)
 
 
-def test_an_ordinary_error_stays_what_it_is():
+def test_unrelated_error_is_not_wrapped():
     with pytest.raises(TypeError, match="not callable"):
         survive(start("self.note = 1", "self.ticks()"))
 
@@ -225,7 +227,7 @@ def test_an_ordinary_error_stays_what_it_is():
     ("Data([])", "a list"), ("Log([[1]])", "a list"), ("Lease([])", "a list"), ("deque()", "a value of type deque"),
     ("Box()", "a value of type Box"), ("b'x'", "a value of type bytes"),
 ])
-def test_a_value_that_cannot_be_recorded_is_refused(value, said, where, keep):
+def test_unrecordable_value_is_rejected(value, said, where, keep):
     assert refusal(keep=keep, **{where: f"self.x = {value}"}).startswith(f"Mine.x contains {said}")
 
 
@@ -240,7 +242,7 @@ def test_a_value_that_cannot_be_recorded_is_refused(value, said, where, keep):
     ("pass", "self.invoke('write', 'x', [1])", "Mine.invoke(value) contains a list"),
     ("pass", "self.complete(self.invoke('read'), 'ok', [1])", "Mine.complete(result) contains a list"),
 ])
-def test_such_a_value_is_refused_wherever_it_appears(begin, tick, said):
+def test_unrecordable_value_is_rejected_everywhere(begin, tick, said):
     assert refusal(begin=begin, tick=tick, keep=False).startswith(said)
 
 
@@ -259,7 +261,7 @@ def test_such_a_value_is_refused_wherever_it_appears(begin, tick, said):
     ("self.x = {}", "self.x = {}; self.persist('x'); self.x[1] = 1"),
     ("self.x = {}", "self.x[1] = 1; self.reach(toys.POINT, 1.0)"),
 ])
-def test_a_change_in_place_is_refused(begin, tick, keep):
+def test_in_place_mutation_is_rejected(begin, tick, keep):
     assert refusal(begin=begin, tick=tick, keep=keep) == "Mine.x was mutated in place: assign a new value to the field instead."
 
 
@@ -269,7 +271,7 @@ def test_a_change_in_place_is_refused(begin, tick, keep):
     {"begin": "self._x = set()", "tick": "self._x.add(self.ticks)", "watch": ("_x",)},
     {"begin": "self._x = SHARED_LIST", "tick": "self._x.append(1)"},
 ])
-def test_a_private_field_may_not_change_in_place_where_that_would_go_unnoticed(parts):
+def test_mutating_persisted_watched_or_shared_private_field_is_rejected(parts):
     assert refusal(**parts).startswith("Mine._x was mutated in place")
 
 
@@ -283,7 +285,7 @@ def test_a_custom_action_is_checked_too():
     (list, "self.x.append(1)"), (set, "self.x.add(1)"), (lambda: ({},), "self.x[0][1] = 1"), (int, "type(self).x += 1"),
     (count, "next(self.x)"), (lambda: random.Random(1), "self.x.random()"),
 ])
-def test_a_class_attribute_that_changes_is_refused_in_this_run_and_the_next(first, tick):
+def test_modified_class_attribute_is_rejected_in_this_run_and_the_next(first, tick):
     run = start(tick=tick, x=first())
     for attempt in (lambda: survive(run), lambda: survive(again(run.facts))):
         with pytest.raises(NodeError, match=r"The class attribute Mine\.x was modified"):
@@ -300,7 +302,7 @@ def test_a_class_attribute_that_changes_is_refused_in_this_run_and_the_next(firs
     {"begin": "self.x = float('inf')"},
     {"tick": "self.first_set_here = frozenset(self.NEXT[1]); self.log.debug('tick')", "NEXT": {1: [2]}, "log": logging.getLogger("mine")},
 ])
-def test_what_works_is_not_refused(parts):
+def test_valid_usage_is_accepted(parts):
     assert survive(start(**parts)) == survive(start())
 
 
@@ -324,7 +326,7 @@ def test_the_checks_do_not_change_a_run():
 
 
 @pytest.mark.parametrize("watch", [("tciks",), "ticks"], ids=["misspelt", "without a comma"])
-def test_a_property_that_would_never_be_checked_is_refused(watch):
+def test_property_watching_unknown_field_is_rejected(watch):
     with pytest.raises(NodeError, match="would never be checked: it watches t"):
         start(watch=watch)
 

@@ -1,4 +1,4 @@
-"""Errors in code of a system's own: a sentence says where, for which seed and when; and properties that wait for every node."""
+"""Errors in a system's code are reported with location, seed and time. Also covers properties that wait for all nodes to start."""
 
 import json
 import re
@@ -16,12 +16,12 @@ LATE = {"stagger_ms": 100}
 
 
 def toy(*properties, seed=7, **config):
-    """A run of the toy that is held to `properties` instead of its own."""
+    """A run of the toy system that checks `properties` instead of its default ones."""
     options = toys.Config.model_validate_json(json.dumps(config))
     return Protocol(replace(toys.TOY, properties=properties), options, seed, toys.WHOLE, {})
 
 
-def test_a_handler_that_fails_is_named_with_seed_and_time():
+def test_handler_error_reports_handler_seed_and_time():
     run = toys.start(seed=7)
     toys.do(run, "peer-0", "chat", hops="many")
     with pytest.raises(TypeError) as failed:
@@ -30,7 +30,7 @@ def test_a_handler_that_fails_is_named_with_seed_and_time():
     assert re.match(r"With seed 7, at 0.001000000 s, Peer.on_chat of peer-\d raised TypeError: .*\.$", place)
 
 
-def test_a_property_that_fails_is_named_by_its_promise_and_says_who_had_not_started():
+def test_property_error_reports_its_description_and_unstarted_nodes():
     @always("Everybody has heard of the last one.", watch=("passed",))
     def known(world):
         return {"peer-0": None}[world.ordered[-1].id]
@@ -43,7 +43,7 @@ def test_a_property_that_fails_is_named_by_its_promise_and_says_who_had_not_star
     assert "had not started yet" in place and "started=True" in place
 
 
-def test_an_error_of_the_engines_own_user_is_blamed_on_nobody():
+def test_engine_api_misuse_has_no_error_location():
     run = toys.start()
     toys.after(run, 5)
     with pytest.raises(AssertionError) as failed:
@@ -51,7 +51,7 @@ def test_an_error_of_the_engines_own_user_is_blamed_on_nobody():
     assert place_of(failed.value) == ""
 
 
-def test_a_property_that_wants_it_is_asked_only_when_every_node_has_started():
+def test_started_property_is_checked_only_after_all_nodes_start():
     asked = []
 
     def check(world):
@@ -65,7 +65,7 @@ def test_a_property_that_wants_it_is_asked_only_when_every_node_has_started():
     assert asked and all(asked)
 
 
-def test_what_came_about_before_the_last_start_is_seen_at_the_last_start():
+def test_early_coverage_is_recorded_when_last_node_starts():
     @sometimes("The first one has begun a chat.", watch=("heard",), started=True)
     def begun(world):
         return bool(world.ordered[1].heard)

@@ -1,4 +1,4 @@
-"""What changed about a field is told briefly, and makes the very value that it became."""
+"""Field diffs are compact and reproduce the new value exactly."""
 
 import json
 from random import Random
@@ -11,7 +11,7 @@ STEPS = 6000
 
 
 def carried(before, after):
-    """`after` as a reader makes it of `before` and of what the trace tells."""
+    """`after`, as reconstructed from `before` and the diff in the trace."""
     row = json.loads(json.dumps(to_json(edit(before, after))))
     return row["value"] if "value" in row else edited(plain(before), row["edit"])
 
@@ -25,10 +25,11 @@ def changed_tuple(random: Random, before: tuple) -> tuple:
 
 def changed_dict(random: Random, before: dict) -> dict:
     key = random.randrange(9)
-    return {**before, key: random.randrange(4)} if random.random() < 0.6 else {one: value for one, value in before.items() if one != key}
+    return {**before, key: random.randrange(4)} if random.random() < 0.6 else {other_key: value
+                                                                               for other_key, value in before.items() if other_key != key}
 
 
-def test_a_reader_gets_the_value_that_a_field_became():
+def test_applying_diff_reproduces_new_value():
     random = Random(1)
     values = {changed_tuple: (), changed_dict: {}}
     for _ in range(STEPS):
@@ -37,7 +38,7 @@ def test_a_reader_gets_the_value_that_a_field_became():
             assert carried(before, values[change]) == plain(values[change]), (before, values[change])
 
 
-def test_a_log_is_as_immutable_as_a_tuple_and_told_as_one():
+def test_log_is_immutable_and_diffs_like_a_tuple():
     random = Random(2)
     for _ in range(STEPS // 60):
         known = [(Log(), ())]
@@ -52,7 +53,7 @@ def test_a_log_is_as_immutable_as_a_tuple_and_told_as_one():
         assert all(tuple(log) == same and log == same and len(log) == len(same) for log, same in known)
 
 
-def test_an_entry_more_is_told_by_itself():
+def test_diff_has_only_changed_entries():
     log = tuple(range(1000))
     assert to_json(edit(log, (*log, 7))) == to_json(edit(Log(log),
                                                          Log(log).plus([7]))) | {"edit": [[1000, 0, [7]]]} == {"edit": [[1000, 0, [7]]]}

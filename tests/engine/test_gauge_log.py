@@ -1,4 +1,4 @@
-"""The table of gauges gives, for any moment, what the gauges return in a second run that is stopped at that moment."""
+"""At any time, the gauge table matches the gauge values of a second run stopped at that time."""
 
 import random
 from dataclasses import replace
@@ -45,7 +45,7 @@ def measured(run, **instead):
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3])
-def test_the_table_has_the_gauges_of_every_moment_under_faults(seed):
+def test_logged_gauges_match_live_values_under_faults(seed):
     segments, stopped = list(record(toy(seed), [], PLAN)), toy(seed)
     changes = [row["at_ns"] for segment in segments for name in ("health", "changes") for row in segment.tables[name]]
     assert any(segment.tables["health"] for segment in segments)
@@ -56,7 +56,7 @@ def test_the_table_has_the_gauges_of_every_moment_under_faults(seed):
 
 
 @pytest.mark.parametrize("name", ["sent", "lost", "in_flight", "failed", "p99_ms"])
-def test_a_gauge_with_the_name_of_a_column_of_the_engine_leaves_that_column_intact(name):
+def test_gauge_does_not_overwrite_engine_column_of_same_name(name):
     namesake = Protocol(replace(TOY, gauges={name: ("Seven", "", lambda world: 7)}), toy().config, 1, PLAN, {"toy": True})
     for plain, named in zip(record(toy(), [], PLAN), record(namesake, [], PLAN), strict=True):
         samples = named.tables["samples"]
@@ -64,19 +64,19 @@ def test_a_gauge_with_the_name_of_a_column_of_the_engine_leaves_that_column_inta
         assert samples[f"engine.{name}"].tobytes() == plain.tables["samples"][name].tobytes()
 
 
-def test_a_gauge_with_nothing_to_measure_is_unknown_and_an_age_needs_few_rows():
+def test_undefined_gauge_is_nan_and_age_gauge_needs_few_rows():
     first = next(record(toy(), [], PLAN))
     assert logged([first], 0)["mean"] == pytest.approx(nan, nan_ok=True)
     rows = list(first.tables["gauges"]["gauge"])
     assert rows.count(list(GAUGES).index("never")) == 1 and rows.count(list(GAUGES).index("age")) <= 1 + len(first.tables["health"])
 
 
-def test_a_segment_has_the_same_bytes_however_the_run_came_to_it():
+def test_segment_bytes_do_not_depend_on_first_recorded_segment():
     whole = [pack(segment) for segment in record(toy(), [], PLAN, lived=None)]
     assert [pack(segment) for segment in record(toy(), [], PLAN, first=2)] == whole[2:]
 
 
-def test_beyond_its_budget_a_window_says_so_and_still_has_the_samples(monkeypatch):
+def test_window_over_budget_is_flagged_and_keeps_samples(monkeypatch):
     monkeypatch.setattr(gauge_log, "READINGS_PER_WINDOW", 5)
     run, plain = toy(), start(1, PLAN, **ROUGH)
     segments = list(record(run, [], PLAN))
@@ -91,7 +91,7 @@ def test_beyond_its_budget_a_window_says_so_and_still_has_the_samples(monkeypatc
 @pytest.mark.parametrize("key", [
     "paxos-duel", "multi-paxos-leader-crash", "raft-figure-8", "commit-crash-all-voted-yes", "store-failover", "hdfs-lost-rack",
     "record-append", "log-last-replica", "mapreduce-lost-output", "edge-everyday", "federated-server-dies"])
-def test_the_table_has_the_gauges_of_a_built_in_system_between_its_samples(key):
+def test_builtin_system_gauges_are_exact_between_samples(key):
     scenario = library.builtin()[key]
     segments, playing = list(play.prepare(scenario).segments()), play.prepare(scenario)
     stopped, actions = playing._simulation, sorted(playing.actions, key=lambda action: action.at_ns)
@@ -104,7 +104,7 @@ def test_the_table_has_the_gauges_of_a_built_in_system_between_its_samples(key):
         assert found == measured(stopped, **{name: found[name] for name in UNTRACED if name in found}), t_ns
 
 
-def test_a_timer_that_stays_pending_does_not_make_every_instant_scan_the_rows(monkeypatch):
+def test_pending_timer_does_not_cause_a_row_scan_per_instant(monkeypatch):
     monkeypatch.setattr(cluster, "BURST", 16)
     run, scans = toy(), []
     run.cluster.later(10 * S, lambda: None)

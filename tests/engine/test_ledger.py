@@ -1,10 +1,10 @@
-"""The ledger of rows, by itself."""
+"""The row ledger in isolation."""
 
 from simulator.engine.ledger import Ledger
 from simulator.engine.rows import DELIVERED, IN_FLIGHT, MESSAGE, TIMER, WAITING
 
 
-def test_a_ledger_stands_alone_and_counts_what_becomes_of_its_messages():
+def test_standalone_ledger_counts_message_outcomes():
     ledger = Ledger()
     first, timer = ledger.row(5, 0, 1, 0, MESSAGE), ledger.row(9, 0, 0, 0, TIMER)
     assert (ledger.sent, ledger.fate(first), ledger.at_ns(timer)) == (1, IN_FLIGHT, 9)

@@ -39,7 +39,7 @@ MISSPELT = {"self.send(": "self.sned(", "(self.token,": "(self.tokn,", "options.
             "holder.token": "holder.toekn", "world.now_ns": "world.now_sn"}
 
 
-def test_a_class_with_its_config_is_the_same_node_at_run_time():
+def test_subscripted_node_is_plain_node_at_runtime():
     class Holder(Node[dict]):
         pass
 
@@ -48,7 +48,7 @@ def test_a_class_with_its_config_is_the_same_node_at_run_time():
         "seed", "options", "nodes", "roster", "node", "operation", "ghost"]  # these are set by Cluster.__init__
 
 
-def test_released_and_current_keywords_name_the_same_facts():
+def test_released_keywords_are_aliases_of_current_ones():
     system = registered()["map_reduce"]
     assert system.studied == system.experiment_metrics != () and system.usual is system.default_axes
     assert system.planted_bugs is system.twins and registered()["load_balancer"].losing is not None
@@ -74,6 +74,6 @@ def test_the_stubs_match_the_code():
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert {line.split()[0].removeprefix("simulator.engine.") for line in done.stdout.splitlines()} == {
         "actor.Node.__class_getitem__", "cluster.Cluster.__class_getitem__",  # Generic in the stubs
-        "actor.Node.state",  # free for a node's own field
+        "actor.Node.state",  # a node may define a field of this name
         *(f"cluster.Cluster.{name}" for name in ("nodes", "options", "ordered", "playing")),  # attributes, read-only in the stub
     }, done.stdout

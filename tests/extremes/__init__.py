@@ -1,7 +1,7 @@
-"""A seeded generator of legal but extreme scenario documents, derived from each system's option schema.
+"""A seeded generator of valid but extreme scenario documents, derived from each system's option schema.
 
-Every document passes `parse`. Creating a run may still refuse it for its size. Distributions that need an uploaded recording
-are left out.
+Every document passes `parse`, but run creation may still reject it as too large. Distributions that need an uploaded recording are left
+out.
 """
 
 import random
@@ -15,13 +15,13 @@ from tests.extremes.repair import applied, document_of
 SYSTEMS = ("architecture", "edge", "federated_learning", "load_balancer", "map_reduce", "multi_paxos", "paxos", "raft",
            "replicated_log", "replicated_store", "sharded_files", "two_phase_commit")
 DURATIONS_S = (0.001, 1, 60, 3600, 30 * 86_400, MAX_NS // S)
-"""Both bounds, and the longest run that a member may ask for."""
+"""Includes both bounds and the longest run that a member may request."""
 
 
 def one_at_a_time(system: str) -> Iterator[tuple[str, Json]]:
-    """(label, document): each option at each of its bounds and choices, the others at their defaults as far as they can stay there.
+    """Yield (label, document) for each option at each of its bounds and choices, with the other options at their defaults where possible.
 
-    Where other options forbid the bound itself, the label ends with the nearest legal value. A duration that `parse` refuses is shortened.
+    If other options rule out the bound itself, the label ends with the nearest valid value. A duration that `parse` rejects is shortened.
     """
     base = base_config(system)
     for duration_s in DURATIONS_S:
@@ -45,7 +45,7 @@ def shortened(document: Json) -> Iterator[Json]:
 
 
 def drawn(system: str, seed: int) -> Json:
-    """A document with many options at their bounds at once; the same for the same seed."""
+    """A random document with many options at their bounds at once; deterministic for a given seed."""
     rng = random.Random(f"{system}/{seed}")
     config = base_config(system)
     for setting in rng.sample(settings(system), rng.choice((4, 12, 40))):

@@ -24,7 +24,9 @@ def clients(rate_per_s: float = 1, **options: object) -> Json:
 
 
 def chain(depth: int, steps: Callable[[str], list[Json]], errors: float = 0, link: Json | None = None) -> Json:
-    """Services s0, s1, ...: each does `steps(name of the next)`; the last fails so often. `link` holds between all of them."""
+    """A chain of services s0, s1, ... Each runs `steps(name of the next)`, and the last has the error rate `errors`. `link` sets the
+    options of every link.
+    """
     names = [f"s{number}" for number in range(depth)]
     parts = [clients(), *(service(name, *steps(following)) for name, following in pairwise(names)), service(names[-1], errors=errors)]
     return {"parts": parts,
@@ -36,7 +38,7 @@ def fan_out(depth: int, width: int) -> Json:
 
 
 def loop(copies: int, share: float = 1, work_ms: float = 0.1) -> Json:
-    """A consumer that puts so many new messages into its own queue for each one that it gets."""
+    """A consumer that sends `copies` new messages to its own queue for each one it receives."""
     queue = {"kind": "queue", "name": "queue", "target": "consumer", "work": {"law": "deterministic", "mean_ms": work_ms}}
     return {"parts": [clients(), queue, service("consumer", call("queue", times=copies, share=share))], "links": []}
 
@@ -101,7 +103,7 @@ def _caches() -> Json:
 
 
 def drawn(rng: random.Random) -> Json:
-    """Parts and links of a random layered diagram, sometimes closed into a loop by a queue."""
+    """Components and links of a random layered diagram, sometimes closed into a loop by a queue."""
     def steps(following: str) -> list[Json]:
         step = call(following, times=rng.choice((1, 1, 2, 1000)), share=rng.choice((1, 1, 0.5, 0.001)), needed=rng.random() < 0.8)
         return [{"do": rng.choice(("work", "pause"))}, together(*[step] * rng.choice((1, 2, 16)))]

@@ -1,4 +1,4 @@
-"""The advertised maximum of every option that says how large a system is, with the simulated time for which it is measured."""
+"""The advertised maximum of every option that sets a system's size, with the simulated duration to measure it for."""
 
 from typing import NamedTuple
 

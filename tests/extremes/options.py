@@ -14,7 +14,7 @@ Json = dict[str, object]
 Path = tuple[str | int, ...]
 SWITCHES = ("on", "enabled")
 LONG_TEXT = 1000
-"""A string that may be this long is input data; shorter ones are names."""
+"""A string option with at least this maximum length is input data; shorter ones are names."""
 
 
 @dataclass(frozen=True)
@@ -37,7 +37,9 @@ def schema(system: str) -> Json:
 
 @cache
 def base_config(system: str) -> Json:
-    """The defaults, all spelled out; for architectures a diagram that has every kind of component and step. Do not change it."""
+    """The config with all defaults filled in; for architectures, a diagram with every kind of component and step. Do not mutate the
+    result.
+    """
     config = diagrams.every_kind() if system == "architecture" else {}
     return _filled(schema(system), schema(system), parse({"format": FORMAT, "system": system, "config": config}).config)
 
@@ -63,7 +65,7 @@ def written(tree: object, path: Path, value: object) -> object:
 
 
 def tag(value: object) -> object:
-    """The field that says which member of a union an object is: pydantic writes it first."""
+    """The discriminator value of a tagged union member. Pydantic writes that field first."""
     return next((value[name] for name in ("law", "kind", "do", "name") if name in value), None) if isinstance(value, dict) else None
 
 
@@ -148,7 +150,7 @@ class _Walk:
 
 
 def _numbered(item: object, place: int) -> object:
-    """A copy of a list's item under a name of its own."""
+    """A copy of a list item with a unique name."""
     if isinstance(item, str):
         return f"{item}{place}"
     return item | {"name": f"{item['name']}{place}"} if isinstance(item, dict) and "name" in item else item

@@ -1,4 +1,4 @@
-"""Puts one option at a bound and changes as little else as possible until the document is legal."""
+"""Sets one option to a bound and changes as little else as possible to make the document valid."""
 
 import json
 from collections.abc import Iterator
@@ -12,11 +12,11 @@ from tests.extremes.options import SWITCHES, Json, Path, Setting, read, settings
 
 SHORTEST_S = 0.001
 SECOND_TRIES = 4
-"""So many changes that only lead to another error are followed by a second change."""
+"""How many of the changes that only lead to a different error are followed up with a second change."""
 
 
 def document_of(system: str, config: Json, duration_s: float = 60) -> Json:
-    """The document of a legal config, shortened by powers of ten until `parse` accepts its size."""
+    """The document for a valid config, with its duration divided by ten until `parse` accepts its size."""
     while True:
         document = {"format": FORMAT, "system": system, "config": config, "duration_s": duration_s}
         try:
@@ -29,7 +29,7 @@ def document_of(system: str, config: Json, duration_s: float = 60) -> Json:
 
 
 def applied(system: str, config: Json, setting: Setting) -> tuple[Json, object] | None:
-    """(a legal config with `setting`, the value that the option has there); None where no such config is found."""
+    """Return (a valid config with `setting` applied, the option's value in it), or None if no such config is found."""
     try:
         config = _prepared(config, setting)
         before = read(config, setting.path)
@@ -45,7 +45,7 @@ def applied(system: str, config: Json, setting: Setting) -> tuple[Json, object] 
 
 
 def _prepared(config: Json, setting: Setting) -> Json:
-    """`config` with the objects that hold the option, and with their switches on, since otherwise it has no effect."""
+    """`config` with the option's parent objects in place and enabled, since the option has no effect otherwise."""
     for path, chosen in setting.choices:
         if not read(config, path) or tag(read(config, path)) != tag(chosen):
             config = written(config, path, chosen)
@@ -58,7 +58,7 @@ def _prepared(config: Json, setting: Setting) -> Json:
 
 
 def _error(system: str, config: Json) -> str:
-    """Why `config` is not legal for even the shortest run; "" where it is."""
+    """Why `config` is invalid even for the shortest run, or "" if it is valid."""
     facts = registered()[system]
     try:
         facts.config.model_validate_json(json.dumps(config), strict=True)
@@ -104,7 +104,7 @@ def _changes(system: str, config: Json, setting: Setting) -> Iterator[Json]:
 
 
 def _nearest(system: str, config: Json, setting: Setting, legal: float) -> float:
-    """The legal value nearest to the bound, by bisection from a legal one."""
+    """The valid value nearest to the bound, found by bisection from a valid one."""
     illegal = setting.value
     for _ in range(30):
         middle = (legal + illegal) // 2 if isinstance(legal, int) and isinstance(illegal, int) else (legal + illegal) / 2

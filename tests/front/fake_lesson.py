@@ -1,4 +1,4 @@
-"""A stage whose server knows lessons: it takes what a teacher shows, and tells followers what a test makes up."""
+"""A fake stage whose server supports lessons: it accepts the teacher's updates and sends followers the state that a test supplies."""
 
 import json
 import time
@@ -11,19 +11,19 @@ CODE = "K7P2QX"
 
 
 class FakeLesson(FakeStage):
-    """One Run of 20 s. `refusal`: what is asked before anybody else may see it."""
+    """A single 20 s run. `refusal` is the confirmation prompt returned before the run can be shared."""
 
     def __init__(self, refusal: str = "", **run):
         super().__init__([("", {"seconds": 20})], **run)
         self.refusal, self.patched, self.followers = refusal, [], 0
 
     def shown(self, **changed) -> dict:
-        """A teacher's stage, paused at 5 s, but for what is changed."""
+        """The teacher's stage state, paused at 5 s, with `changed` as overrides."""
         return {"runs": [self.first[0]["id"]], "comparison": None, "t_ns": 5 * S, "said_ms": time.time() * 1000, "playing": False,
                 "speed": 1, "stretches": [], "tab": "topology", "selection": None, "why": None} | changed
 
     def tell(self, state: str = "led", **changed) -> None:
-        """News of the lesson."""
+        """Send a lesson update."""
         message = {"is": "lesson", "lesson": CODE, "state": state, "age_ms": 0, "shown": self.shown(**changed)}
         self.sockets[-1].send(json.dumps(message))
 

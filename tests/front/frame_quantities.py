@@ -8,7 +8,7 @@ COUNTERS = {
     "nodes up": "nodes_up", "messages in flight": "in_flight", "Messages in flight": "in_flight", "operations in progress": "in_progress",
     "waiting": "queued", "Queued requests": "queued", "in service": "busy", "ok": "ok", "failed": "failed", "in the system": "in_system",
 }
-"""Titles in the inspector and the transport bar, beside those of the gauges."""
+"""Labels in the inspector and the transport bar, other than gauge titles."""
 HEADLINES = {
     "consumer lag": "lag", "offline partitions": "offline", "under-replicated": "under_replicated", "lost": "lost",
     "being replicated": "replicating", "divergent keys": "divergent", "mean age": "age", "connected": "connected",
@@ -64,7 +64,7 @@ def value_of(text: str) -> str:
 
 
 def _line(lane: dict, label: str) -> list[str]:
-    """The texts on the canvas to the right of `label`; none if it is not there."""
+    """The texts on the canvas to the right of `label`; empty if the label is absent."""
     anchor = next((at for at in lane["canvas"] if at["text"] == label), None)
     right = [at for at in lane["canvas"] if anchor and abs(at["y"] - anchor["y"]) < 3 and at["x"] > anchor["x"]]
     return [at["text"] for at in sorted(right, key=lambda at: at["x"])]

@@ -1,4 +1,6 @@
-"""A naive reader of stored segments: the state at a moment, and the stage's quantities counted from it. It never reads a gauge."""
+"""A naive reader of stored segments: rebuilds the state at a given time and recomputes the stage's quantities from it, without reading any
+gauge.
+"""
 
 from collections import Counter
 from functools import lru_cache
@@ -10,12 +12,12 @@ RUNNING = ("up", "paused")
 THERE = (*RUNNING, "down")
 IN_FLIGHT, WAITING = 0, 6
 FLOAT32 = 2**-23
-"""Offsets are rounded by up to this share: a request that a crash ends may seem to stay a little longer."""
+"""Relative rounding error of offsets: a request ended by a crash may appear to last slightly longer."""
 unpacked = lru_cache(maxsize=8)(unpack)
 
 
 def segment_at(run: dict, payloads: list[bytes], t_ns: float) -> dict:
-    """The segment that shows this moment."""
+    """The segment that contains `t_ns`."""
     return unpacked(payloads[min(int(t_ns // run["window_ns"]), len(payloads) - 1)])
 
 
@@ -70,7 +72,7 @@ def _at_servers(segment: dict, t_ns: float) -> dict[str, float]:
 
 
 def _levels(run: dict, payloads: list[bytes], nodes: list[dict], t_ns: float) -> dict[str, float]:
-    """An architecture records its instances only at samples: the last one counts."""
+    """An architecture records its instances only at sample times, so use the latest sample."""
     sampled_ns = t_ns if t_ns == run["duration_ns"] else t_ns // run["sample_ns"] * run["sample_ns"]
     if not sampled_ns:
         return {}
@@ -123,7 +125,7 @@ def _files(nodes, _config, _t_ns):
 
 
 def _log(nodes, config, _t_ns):
-    """Only while one controller leads and each partition has a running leader; the lag only while each has exactly one reader, too."""
+    """Requires exactly one active controller. Consumer lag also requires a running leader and exactly one consumer for each partition."""
     leading = [node for node in _of(nodes, "controller", ("up",)) if node["standing"] == "leader"]
     if len(leading) != 1 or not leading[0]["partitions"]:
         return {}

@@ -1,4 +1,4 @@
-"""Digits in several hands: strokes, parted by "|", through points "x,y" on a paper of 100 x 100."""
+"""Handwritten digits in several styles. Strokes are separated by "|" and pass through points "x,y" on a 100 x 100 canvas."""
 
 HANDS = {
     0: [

@@ -34,7 +34,7 @@ def open_racks(page: Page, site) -> None:
 
 
 def open_messages(page: Page, site) -> None:
-    """A run of Multi-Paxos with about 100,000 messages, all of it received."""
+    """Open a fully loaded Multi-Paxos run with about 100,000 messages."""
     FakeCluster("multi-paxos-steady", [("", BUSY_PAXOS)]).open(page, site, t_ns=10_000_000_000)
     entry(page, "whole run")
 
@@ -46,20 +46,20 @@ def show_all_messages(page: Page) -> None:
 
 
 def zoom_in(page: Page) -> None:
-    """One step, and wait until the diagram has been drawn again."""
+    """Zoom in one step and wait for the diagram to be redrawn."""
     before = drawn(page)["messages"]
     page.get_by_role("button", name="Zoom in", exact=True).click()
     expect(page.locator(".spacetime-canvas")).not_to_have_attribute("data-messages", str(before))
 
 
 def drawn(page: Page) -> dict[str, int]:
-    """{arrows, messages} of the last drawing of the space-time diagram."""
+    """The {arrows, messages} counts of the last render of the space-time diagram."""
     counts = page.locator(".spacetime-canvas").evaluate("canvas => ({ ...canvas.dataset })")
     return {name: int(count) for name, count in counts.items()}
 
 
 def open_architecture(page: Page, site) -> int:
-    """An architecture of 100 components; the number of messages in flight."""
+    """Open an architecture of 100 components and return the number of messages in flight."""
     document = hundred_parts()
     assert len(document["config"]["parts"]) == 100
     FakeCluster(document).open(page, site, t_ns=600_000_000)  # the first responses are back, and most of the run is still to play
@@ -69,7 +69,7 @@ def open_architecture(page: Page, site) -> int:
 
 
 def hundred_parts():
-    """Clients, a service that calls nine others at the same time, and behind each of these ten more in a row."""
+    """Clients and a service that calls nine others in parallel, each followed by a chain of up to ten more."""
     def service(name, steps):
         work = {"do": "work", "time": {"law": "exponential", "mean_ms": 0.5}}
         return {"kind": "service", "name": name, "cores": 4, "endpoints": [{"steps": [work, *steps]}]}

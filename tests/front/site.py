@@ -1,4 +1,4 @@
-"""A server of the repository's files under the product's policy, which also gives whatever answers a test makes up."""
+"""Serves the repository's files under the product's Content Security Policy, along with responses stubbed by a test."""
 
 import json
 import re
@@ -15,25 +15,25 @@ from websockets.sync.server import ServerConnection, serve
 ADAPTERS = {"actors": "/static/distviz/stage/adapter_actors.js", "traffic": "/static/distviz/systems/load_balancer/adapter_traffic.js"}
 ROOT = Path(__file__).parents[2]
 POLICY = "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self' %s; object-src 'none'"
-"""The product's, which has its sockets at the same address."""
+"""The product's Content Security Policy, except that the product serves its WebSockets from the same origin."""
 
 
 @dataclass(frozen=True)
 class Asked:
-    """What a page asked for; `path` with its query."""
+    """A request from the page. `path` includes the query string."""
 
     method: str
     path: str
     body: bytes
 
     def json(self):
-        """The body; None where there is none."""
+        """The body parsed as JSON, or None if it is empty."""
         return json.loads(self.body or b"null")
 
 
 @dataclass(frozen=True)
 class Answer:
-    """What it is told."""
+    """A stubbed response."""
 
     body: str | bytes
     content_type: str = "text/html"
@@ -41,32 +41,34 @@ class Answer:
 
 
 def told(value, status: int = 200) -> Answer:
-    """JSON."""
+    """A JSON response."""
     return Answer(json.dumps(value), "application/json", status)
 
 
 class Site(str):
-    """The address, without a last slash. Made-up answers go before files; Playwright's routes would cost the browser its cache."""
+    """The base URL, without a trailing slash. Stubs take precedence over files. Playwright's routes are not used because they disable the
+    browser cache.
+    """
 
     def __init__(self, _address: str):
-        """No made-up answers yet."""
+        """Start with no stubs."""
         self.answers: list[tuple[re.Pattern[str], Callable[[Asked], Answer]]] = []
         self.converse: Callable[[ServerConnection], object] | None = None
-        """Answers a socket for as long as it is open, in a thread of its own."""
+        """Handles a WebSocket connection in its own thread for as long as it is open."""
         self.socket = ""
-        """The address of the sockets."""
+        """The WebSocket URL."""
 
     def answer(self, path: str, give: Callable[[Asked], Answer]) -> None:
-        """Answer what begins like the regular expression `path`; what was said last goes first."""
+        """Stub requests whose path starts with a match of the regular expression `path`. Later stubs take precedence."""
         self.answers.insert(0, (re.compile(path), give))
 
     def forget(self) -> None:
-        """Only files from here on."""
+        """Remove all stubs, so that only files are served."""
         self.answers.clear()
         self.converse = None
 
     def made_up(self, asked: Asked) -> Answer | None:
-        """The answer of a test, where one has any."""
+        """The stubbed response to this request, if any."""
         return next((give(asked) for path, give in self.answers if path.match(asked.path)), None)
 
 
@@ -79,12 +81,12 @@ class _Handler(SimpleHTTPRequestHandler):
         super().__init__(*args, directory=str(ROOT), **kwargs)
 
     def do_GET(self):
-        """A made-up answer, or a file."""
+        """Serve a stubbed response or a file."""
         if not self._made_up():
             super().do_GET()
 
     def do_POST(self):
-        """A made-up answer; there is nothing else to post to."""
+        """Serve a stubbed response or 404."""
         if not self._made_up():
             self.send_error(404)
 
@@ -105,12 +107,12 @@ class _Handler(SimpleHTTPRequestHandler):
         return True
 
     def send_head(self):
-        """Files stay as they are while tests run: a browser asks for each once."""
+        """Files do not change during a test run, so let the browser cache them."""
         self.kept = True
         return super().send_head()
 
     def end_headers(self):
-        """The product's policy on everything."""
+        """Add the product's Content Security Policy to every response."""
         self.send_header("Content-Security-Policy", POLICY % self.site.socket)
         if getattr(self, "kept", False):
             self.send_header("Cache-Control", "max-age=86400, immutable")
@@ -118,12 +120,14 @@ class _Handler(SimpleHTTPRequestHandler):
         super().end_headers()
 
     def log_message(self, *args):
-        """Silence: the tests look at the browser, not at its requests."""
+        """Suppress request logging: the tests check the browser, not its requests."""
 
 
 @contextmanager
 def serving() -> Iterator[Site]:
-    """A Site on a free port of the loopback, and one for its sockets: Playwright's own would take each Segment through three processes."""
+    """Serve a Site on a free loopback port and its WebSockets on another. Playwright's WebSocket routing would pass each segment through
+    three processes.
+    """
     def converse(socket: ServerConnection) -> None:
         with suppress(ConnectionClosed):
             if site.converse:

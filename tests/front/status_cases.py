@@ -1,4 +1,4 @@
-"""Small scenarios in which something goes wrong, or nothing does, with what the status line must say at one moment of each."""
+"""Small scenarios, with and without failures, each with the expected status line at one point in time."""
 
 from tests.front.status_line import S
 
@@ -29,7 +29,7 @@ def work(mean_ms, law="exponential"):
 
 
 def log(duration_s, consumers, *actions, topics=None, **more):
-    """A log to which a record is written every 200 ms."""
+    """A replicated log scenario in which a record is produced every 200 ms."""
     return scenario("replicated_log", duration_s, {
         "topics": {"partitions": 2} | (topics or {}),
         "producers": {"between": {"law": "constant", "delay_ms": 200}, "partitioner": "round_robin"},
@@ -37,7 +37,7 @@ def log(duration_s, consumers, *actions, topics=None, **more):
 
 
 def crash(at_s, *nodes):
-    """Crashes at one time."""
+    """Actions that crash `nodes` at the same time."""
     return [(at_s, "crash", node) for node in nodes]
 
 

@@ -71,7 +71,7 @@ def system_of(key: str) -> dict:
 
 
 def load(page, site, *runs: Recorded, own: bool = True) -> None:
-    """Put the runs into the page as lanes A, B, ...; without `own`, as if their system had no module of its own."""
+    """Load the runs into the page as lanes A, B, ... If `own` is false, skip the system-specific module."""
     if not page.url.startswith(site):
         page.goto(f"{site}/tests/front/charts/blank.html")
     site.answer("/segments/", lambda asked: Answer(b"".join(runs[int(asked.path.split("/")[-1])].payloads), "application/octet-stream"))
@@ -84,5 +84,5 @@ def load(page, site, *runs: Recorded, own: bool = True) -> None:
 
 
 def lines(page, times_ns: list[int]) -> list[dict]:
-    """{tone, words, more, remedy, leader} of what is loaded, at each time."""
+    """The status {tone, words, more, remedy, leader} of the loaded runs at each time."""
     return page.evaluate(AT, times_ns)

@@ -1,4 +1,4 @@
-"""A naive reader of traces: which tones the status line may have at a moment, and whether its figures are true.
+"""A naive trace reader that works out which tones the status line may have at a given time and whether its numbers are correct.
 
 It shares no code with the browser and has no hysteresis, so it decides only clear cases and leaves the others open.
 """
@@ -11,7 +11,7 @@ from tests.front.status_line import Recorded, S
 
 RED, ORANGE, BLUE = "failed", "unknown", "ok"
 SAMPLED = ("load_balancer", "architecture")
-"""Their traces hold only some requests, and count all of them in the samples."""
+"""Systems whose traces hold only some of the requests; their samples count all of them."""
 ONE_LONG_OPERATION = ("map_reduce", "federated_learning", "sharded_files")
 UNITS = {"ms": S / 1000, "s": S, "min": 60 * S, "h": 3600 * S}
 TIME = r"([\d.,]+) (ms|s|min|h)\b"
@@ -19,14 +19,14 @@ TIME = r"([\d.,]+) (ms|s|min|h)\b"
 
 @dataclass
 class State:
-    """What the rows say at one moment."""
+    """The state at one point in time, rebuilt from the rows."""
 
     t_ns: int
     nodes: dict[str, dict]
     cut: list
     gauges: dict[str, float] = field(default_factory=dict)
     queued: dict[str | None, int] = field(default_factory=dict)
-    """By component; under None, the requests for which clients wait."""
+    """Queue length by component. The key None holds the clients' outstanding requests."""
 
     def of(self, role: str, *states: str) -> list[dict]:
         """The nodes of a role, in one of `states` if any are given."""
@@ -66,7 +66,7 @@ class Reader:
         return self._columns[name]
 
     def counts(self, from_ns: float, until_ns: float) -> tuple[int, int]:
-        """How many operations succeeded and failed after one time and up to another."""
+        """The numbers of operations that succeeded and failed in (from_ns, until_ns]."""
         within = [row for row in self.ended if from_ns < row[0] <= until_ns]
         return sum(row[1] for row in within), sum(row[2] for row in within)
 
@@ -76,7 +76,7 @@ class Reader:
         return max((t_ns - row["invoked_ns"] for row in pending), default=0)
 
     def state(self, t_ns: int) -> State:
-        """The keyframe with every row up to the time, and the last sample."""
+        """The keyframe with all rows up to `t_ns` applied, plus the latest sample."""
         segment = self.segments[t_ns // self.run["window_ns"]]
         keyframe, tables = segment["keyframe"], segment["tables"]
         past = {name: [row for row in rows if row["at_ns"] <= t_ns] for name, rows in tables.items()
@@ -111,7 +111,7 @@ class Reader:
 
 
 def allowed(reader: Reader, now: State) -> tuple[set[str], str]:
-    """The tones that are right, and why."""
+    """The acceptable tones, and the reason."""
     t_ns, long_ns = now.t_ns, reader.long_ns
     if reader.violated_ns is not None and reader.violated_ns <= t_ns:
         return {RED}, "violation"
@@ -174,7 +174,7 @@ def rising(reader: Reader, gauge: str, t_ns: int) -> float:
 
 
 def masked(reader: Reader, now: State) -> bool:
-    """Whether a majority of servers is intact and clients notice nothing of a fault."""
+    """Whether a majority of servers is healthy and the fault is invisible to clients."""
     ok, failed = reader.counts(now.t_ns - reader.long_ns, now.t_ns)
     leaders = [node for node in now.of("server", "up") if node.get("standing") == "leader" or node.get("phase") == "leading"]
     intact = not now.cut and len(leaders) == 1 and len(now.of("server", "up")) > len(now.of("server")) / 2
@@ -182,7 +182,7 @@ def masked(reader: Reader, now: State) -> bool:
 
 
 def calm(reader: Reader, now: State) -> bool:
-    """Whether nothing hangs, queues or falls short in a system to which nothing was done."""
+    """Whether a system with no injected faults is free of hangs, backlogs and degradation."""
     def peak(gauge):
         return max((value for at_ns, value in zip(reader.column("t_ns"), reader.column(gauge), strict=False)
                     if at_ns <= now.t_ns + reader.run["sample_ns"] and value == value), default=0)
@@ -201,7 +201,7 @@ def calm(reader: Reader, now: State) -> bool:
 
 
 def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], int]:
-    """The claims of a line that the rows contradict, and how many claims were checked."""
+    """The claims in a status line that the rows contradict, and the number of claims checked."""
     def count(text):
         return int(text.replace(",", ""))
 

@@ -1,4 +1,4 @@
-"""The admin's form gives back all that it was given, and warns of a story that was written for another setup."""
+"""The admin form round-trips scenarios and warns when a story was written for a different setup."""
 
 import json
 
@@ -11,7 +11,7 @@ from simulator.scenarios.library import builtin
 
 @pytest.fixture
 def run(page, site):
-    """Runs the body of a JavaScript function of `given`, with the form's modules at hand."""
+    """Run a JavaScript function body with `given` and the form's modules in scope."""
     page.goto(f"{site}/tests/front/charts/blank.html")
     return lambda body, given: page.evaluate(f"""async (text) => {{
         const {{ toForm, toDocument }} = await import("/static/distviz/authoring/scenario.js");
@@ -26,7 +26,7 @@ def schema_of(document):
 
 
 @pytest.mark.proof
-def test_every_built_in_scenario_comes_out_of_the_form_as_it_went_in(run):
+def test_builtin_scenarios_round_trip_through_the_form(run):
     for key, document in builtin().items():
         given = [document.document(), schema_of(document)]
         back = parse(run("return JSON.stringify(toDocument(toForm(...given)));", given))
@@ -35,7 +35,7 @@ def test_every_built_in_scenario_comes_out_of_the_form_as_it_went_in(run):
         assert all(back.told(language) == document.told(language) for language in ("en", "zh-hans")), key
 
 
-def test_a_new_moment_takes_over_the_button_and_a_changed_setup_names_the_moments_to_check(run):
+def test_new_beat_takes_over_button_and_setup_change_lists_stale_beats(run):
     document = builtin()["raft-isolated-leader"]
     turns, unchanged, changed = run("""
         const base = toForm(...given);

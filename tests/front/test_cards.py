@@ -14,7 +14,7 @@ FIELDS = {"mode": "quick", "role_now": "leader", "commit_index": 3, "safe": 2}
 
 @pytest.fixture
 def card(page, site):
-    """(status, {name of a row: up to where the log is committed}) of a node with FIELDS, for what its system declares."""
+    """card(**declared) -> (status, {row name: commit index}) for a node with FIELDS, given its system's declarations."""
     page.goto(f"{site}/tests/front/charts/blank.html")
 
     def ask(**declared):
@@ -25,25 +25,25 @@ def card(page, site):
 
 
 @pytest.mark.proof
-def test_the_declared_fields_give_the_status_word_and_the_committed_log(card):
+def test_status_and_commit_index_use_declared_fields(card):
     status, rows = card(status=["nothing_yet", "role_now"], committed=["safe"])
     assert status == "leader" and set(rows.values()) == {2}
     assert "role_now" not in rows and "mode" in rows, json.dumps(rows)
 
 
 @pytest.mark.proof
-def test_a_system_that_declares_nothing_is_read_by_the_usual_names(card):
+def test_undeclared_fields_fall_back_to_default_names(card):
     for declared in ({}, {"status": None, "committed": None}):
         status, rows = card(**declared)
         assert status == "quick" and set(rows.values()) == {3}
 
 
-def test_a_card_shows_the_three_facts_that_its_system_names_in_that_order(card):
+def test_card_shows_first_three_declared_fields_in_order(card):
     named = ["safe", "no_such_field", "commit_index", "role_now", "mode"]
     assert list(card(cards={"server": named})[1]) == ["safe", "commit_index", "role_now"]
     assert card(cards={"client": named}) == card(cards={}) == card()
 
 
-def test_a_system_can_say_that_it_has_neither(card):
+def test_status_and_commit_index_can_be_disabled(card):
     status, rows = card(status=[], committed=[])
     assert status is None and set(rows.values()) == {None} and set(rows) == set(FIELDS)

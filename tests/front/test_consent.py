@@ -1,4 +1,4 @@
-"""Where the server names something to know before, the person decides."""
+"""When the server requires confirmation, the user is prompted."""
 
 import pytest
 
@@ -8,7 +8,7 @@ ASK = """async () => (await import("/static/distviz/lib/rest.js")).askSure("DELE
 
 
 @pytest.mark.parametrize("sure", [True, False])
-def test_what_others_would_notice_is_done_only_if_the_person_says_yes(page, site, sure):
+def test_delete_affecting_others_needs_confirmation(page, site, sure):
     asked, said = [], []
 
     def answer(request):
@@ -24,4 +24,4 @@ def test_what_others_would_notice_is_done_only_if_the_person_says_yes(page, site
     page.once("dialog", decide)
     assert page.evaluate(ASK) is sure and said == ["It has branches."]
     assert asked == ["/api/runs/1/", "/api/runs/1/?confirm=true"][:1 + sure]
-    page.troubles.clear()  # that the server said no at first
+    page.troubles.clear()  # the expected 409 before confirmation

@@ -1,4 +1,4 @@
-"""An architecture is drawn by hand on the set-up page: with the mouse, with the keyboard, and what is drawn can be run."""
+"""The diagram editor on the setup page: editing with mouse and keyboard, and running the result."""
 
 import re
 from itertools import pairwise
@@ -16,7 +16,7 @@ from tests.front.site import Answer, told
 
 @pytest.fixture
 def sheet(page, site):
-    """Opens the set-up form of a built-in architecture; returns the page and what was posted to the server."""
+    """Open the setup form of a built-in architecture. Returns the page and the bodies posted to the server."""
     posted = []
     page.set_viewport_size({"width": 1440, "height": 1200})
 
@@ -38,14 +38,14 @@ def sheet(page, site):
 
 
 def sent(page, posted):
-    """The config that Run sends; the server would take it."""
+    """Click Run and return the submitted config, validated as the server would."""
     page.get_by_role("button", name="Run", exact=True).click()
     page.wait_for_url("**/runs/x/")
     return parse(posted[-1]["document"]).document()["config"]
 
 
 def part(page, name):
-    """A part on the sheet."""
+    """A component on the canvas."""
     return page.locator(f'[data-part="{name}"]')
 
 
@@ -63,7 +63,7 @@ def drag(page, source, target):
 
 
 @pytest.mark.proof
-def test_a_whole_architecture_is_drawn_from_an_empty_sheet(sheet):
+def test_architecture_is_drawn_from_an_empty_canvas(sheet):
     page, posted = sheet()
     page.get_by_role("button", name="New diagram").click()
     expect(page.locator("[data-part]")).to_have_count(1)
@@ -87,7 +87,7 @@ def test_a_whole_architecture_is_drawn_from_an_empty_sheet(sheet):
     assert config["links"] == []
 
 
-def test_the_keyboard_connects_removes_and_takes_back(sheet):
+def test_keyboard_connect_delete_undo_and_redo(sheet):
     page, _posted = sheet("architecture-three-layers")
     names = page.locator("[data-part]").evaluate_all("(all) => all.map((one) => one.dataset.part)")
     page.get_by_role("button", name="Add: Database").press("Enter")
@@ -106,7 +106,7 @@ def test_the_keyboard_connects_removes_and_takes_back(sheet):
 
 
 @pytest.mark.proof
-def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
+def test_edited_connection_gets_its_own_link_settings(sheet):
     page, posted = sheet()
     page.get_by_role("button", name="New diagram").click()
     page.get_by_role("button", name="Add: Database").click()
@@ -121,7 +121,7 @@ def test_a_connection_has_numbers_of_its_own_once_they_are_changed(sheet):
 
 
 @pytest.mark.proof
-def test_a_threat_is_chosen_beside_the_drawing(sheet):
+def test_threat_is_configured_in_the_form(sheet):
     page, posted = sheet()
     stolen = page.locator("fieldset", has=page.locator("legend", has_text="Stolen tokens")).last
     stolen.get_by_label("Attacking clients", exact=True).fill("customers")
@@ -129,7 +129,7 @@ def test_a_threat_is_chosen_beside_the_drawing(sheet):
 
 
 @pytest.mark.proof
-def test_a_threat_follows_the_name_of_its_part_and_undo_takes_back_only_the_name(sheet):
+def test_component_rename_updates_threat_and_undo_reverts_only_the_name(sheet):
     page, posted = sheet(threats={"stolen": {"thieves": "customers"}})
     thieves = page.get_by_label("Attacking clients", exact=True)
     part(page, "customers").click()
@@ -147,7 +147,7 @@ def test_a_threat_follows_the_name_of_its_part_and_undo_takes_back_only_the_name
 
 
 @pytest.mark.proof
-def test_a_lane_of_a_comparison_sends_the_threat_that_followed_a_new_name(sheet):
+def test_rename_in_comparison_lane_submits_updated_threat(sheet):
     parts = library.builtin()["architecture-shop-checkout"].document()["config"]["parts"]
     lanes = [{"title": name, "config": {"parts": parts}} for name in "AB"]
     page, posted = sheet(panel="compare_new", threats={"stolen": {"thieves": "customers"}}, lanes=lanes, lanes_at_most=4)
@@ -161,7 +161,7 @@ def test_a_lane_of_a_comparison_sends_the_threat_that_followed_a_new_name(sheet)
 
 
 @pytest.mark.proof
-def test_steps_are_nested_and_a_slip_is_named_wherever_it_is(sheet):
+def test_nested_steps_and_validation_error_in_unselected_component(sheet):
     page, posted = sheet()
     part(page, "mailer").click()
     page.get_by_role("button", name="Add: Parallel").click()
@@ -184,7 +184,7 @@ def test_steps_are_nested_and_a_slip_is_named_wherever_it_is(sheet):
 
 
 @pytest.mark.proof
-def test_a_lane_of_a_comparison_is_drawn_otherwise_with_its_links(sheet):
+def test_deleting_a_component_in_one_lane_removes_its_links(sheet):
     parts = library.builtin()["architecture-shop-checkout"].document()["config"]["parts"]
     page, posted = sheet(panel="compare_new", lanes=[{"title": name, "config": {"parts": parts}} for name in "AB"], lanes_at_most=4)
     lane = page.get_by_role("region", name="Lane 2")
@@ -214,7 +214,7 @@ SMALL = {
 
 @pytest.fixture
 def edit(page, site):
-    """edit(name, *given): what a function of edits.js makes of the small drawing."""
+    """edit(name, *given) -> the result of applying a function from edits.js to the SMALL diagram."""
     page.goto(f"{site}/tests/front/charts/blank.html")
     return lambda name, *given, drawing=SMALL: page.evaluate("""async ([drawing, name, given]) => {
         const edits = await import("/static/distviz/systems/architecture/editor/edits.js");
@@ -223,11 +223,11 @@ def edit(page, site):
 
 
 def named(drawing, name):
-    """A part."""
+    """The component with this name."""
     return next(component for component in drawing["parts"] if component["name"] == name)
 
 
-def test_a_removed_part_takes_along_what_led_to_it(edit):
+def test_removing_a_component_removes_references(edit):
     left = edit("remove", "store")
     assert [step["do"] for step in named(left, "shop")["endpoints"][0]["steps"]] == ["work", "saga"]
     assert [step["part"] for step in named(left, "shop")["endpoints"][0]["steps"][1]["steps"]] == ["bank"]
@@ -235,7 +235,7 @@ def test_a_removed_part_takes_along_what_led_to_it(edit):
     assert named(edit("remove", "shop"), "door")["target"] == ""
 
 
-def test_a_new_name_holds_wherever_a_part_or_an_endpoint_is_spoken_of(edit):
+def test_renaming_a_component_or_endpoint_updates_references(edit):
     now = edit("rename", "shop", "kiosk")
     assert named(now, "door")["target"] == "kiosk" and {link["source"] for link in now["links"]} == {"kiosk"}
     assert now["actions"][1]["params"]["groups"] == "kiosk-0|bank-0"
@@ -245,7 +245,7 @@ def test_a_new_name_holds_wherever_a_part_or_an_endpoint_is_spoken_of(edit):
     assert named(now, "shop")["endpoints"][0]["steps"][2]["steps"][1] == {"part": "bank", "endpoint": "pay", "undo": "back"}
 
 
-def test_every_threat_follows_a_renamed_part_and_ends_with_a_removed_one(edit):
+def test_threats_are_updated_on_rename_and_cleared_on_removal(edit):
     def naming(name):
         return {key: {field: name if value == "" else value for field, value in threat.items()}
                 for key, threat in Threats().model_dump().items()}
@@ -257,7 +257,7 @@ def test_every_threat_follows_a_renamed_part_and_ends_with_a_removed_one(edit):
     assert edit("remove", "store", drawing=drawing)["threats"] == naming("")
 
 
-def test_a_step_that_writes_and_publishes_goes_with_its_store_or_its_queue(edit):
+def test_publish_step_tracks_rename_and_removal_of_its_targets(edit):
     step = {"do": "publish", "part": "ledger", "queue": "events"}
     drawing = {"parts": [{"kind": "service", "name": "shop", "endpoints": [{"name": "get", "steps": [step]}]},
                          {"kind": "store", "name": "ledger"}, {"kind": "queue", "name": "events", "target": ""}],
@@ -268,7 +268,7 @@ def test_a_step_that_writes_and_publishes_goes_with_its_store_or_its_queue(edit)
         assert named(edit("remove", gone, drawing=drawing), "shop")["endpoints"][0]["steps"] == []
 
 
-def test_a_connection_is_made_as_its_part_asks_and_goes_without_a_trace(edit):
+def test_connect_depends_on_component_kind_and_disconnect_reverts_it(edit):
     now = edit("connect", "bank", "store")
     assert named(now, "bank")["endpoints"][0]["steps"] == [{"do": "call", "part": "store"}]
     assert edit("disconnect", "bank", "store", drawing=now) == SMALL
@@ -280,12 +280,12 @@ def test_a_connection_is_made_as_its_part_asks_and_goes_without_a_trace(edit):
 @pytest.mark.parametrize(("source", "target", "why"), [
     ("shop", "shop", "itself"), ("store", "shop", "cannot call other components"), ("shop", "people", "cannot be called"),
     ("bank", "door", "circular dependency"), ("shop", "store", "^$")])
-def test_what_cannot_be_connected_says_why(edit, source, target, why):
+def test_invalid_connection_reports_reason(edit, source, target, why):
     assert re.search(why, edit("connectionError", source, target))
 
 
 @pytest.mark.proof
-def test_a_function_takes_the_limits_of_a_provider_with_one_choice(sheet):
+def test_provider_preset_sets_function_limits(sheet):
     page, posted = sheet("architecture-cold-starts")
     part(page, "thumbnails").click()
     provider = page.get_by_label("Preset", exact=True)

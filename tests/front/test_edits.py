@@ -1,4 +1,4 @@
-"""The stage makes whole fields of what a Trace tells of them, and takes those of earlier engines as they are."""
+"""The stage rebuilds full field values from the diffs in a trace, and accepts the full values recorded by older engines."""
 
 import base64
 
@@ -27,7 +27,7 @@ WHOLE = """async () => {
 
 @pytest.mark.proof
 @pytest.mark.parametrize("system", RUNS)
-def test_the_end_of_a_window_is_as_the_next_keyframe_has_it(page, site, system):
+def test_state_at_window_end_matches_next_keyframe(page, site, system):
     document = parse({"format": "distviz-scenario/1", "system": system, "duration_s": 1, "config": RUNS[system]})
     segments = list(play.prepare(document).segments())
     for table, name in (("changes", "edit"), ("disk", "edits")):
@@ -37,6 +37,6 @@ def test_the_end_of_a_window_is_as_the_next_keyframe_has_it(page, site, system):
         assert folded == keyframe
 
 
-def test_whole_values_stay_and_edits_go_on_from_them(page, site):
+def test_diffs_apply_on_top_of_full_values(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     assert page.evaluate(WHOLE) == [[[1, 2], [1, 2, 3]], [[1], [2, 3]]]

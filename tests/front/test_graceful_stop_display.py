@@ -21,7 +21,7 @@ NOTE = """async (lane) => {
 }"""
 
 
-def test_the_stage_is_the_same_with_a_graceful_stop_and_the_results_count_what_is_left(page, site):
+def test_graceful_stop_appears_in_results_but_not_on_stage(page, site):
     config = {"arrivals": {"law": "deterministic", "rate_per_s": 20}, "service": {"law": "deterministic", "mean_ms": 90},
               "servers": [{"count": 1}]}
     document = {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 10}

@@ -1,4 +1,4 @@
-"""The comparison of the home page, played from its file alone, and the search through the scenarios."""
+"""The home page's demo comparison, played from its file alone, and the scenario search."""
 
 import pytest
 from django.template.loader import render_to_string
@@ -34,7 +34,7 @@ LINES = """<a href="#system-raft">Understand Raft</a><a href="#find">Find</a><se
 
 @pytest.fixture
 def play(page, site):
-    """play(**options): the player on an empty page, as it is where there is no server of ours."""
+    """play(**options) -> a blank page with the player, without a distviz server."""
     def start(**options):
         page.goto(f"{site}/tests/front/charts/blank.html")
         page.evaluate(PLAY, options)
@@ -44,7 +44,7 @@ def play(page, site):
 
 
 @pytest.mark.proof
-def test_it_plays_by_itself_and_stands_still_when_paused(play):
+def test_demo_autoplays_and_can_be_paused(play):
     page = play()
     assert page.evaluate(FRAMES, 10) > 0
     page.get_by_role("button", name="Pause").click()
@@ -53,20 +53,20 @@ def test_it_plays_by_itself_and_stands_still_when_paused(play):
 
 
 @pytest.mark.proof
-def test_each_lane_says_how_it_fares(play):
+def test_each_lane_shows_its_status(play):
     page = play(from_ns=25_000_000_000)
     expect(page.get_by_role("region", name="Round robin")).to_contain_text("queued and rising")
     expect(page.get_by_role("region", name="Peak EWMA")).to_contain_text("p99 510 ms")
 
 
-def test_who_wants_no_motion_sees_a_telling_moment(page, play):
+def test_reduced_motion_shows_a_still_frame(page, play):
     page.emulate_media(reduced_motion="reduce")
     play()
     expect(page.get_by_role("button", name="Play")).to_be_visible()
     assert page.evaluate(FRAMES, 5) == 0 and page.evaluate("window.player.at.value") == 27_000_000_000
 
 
-def test_a_server_is_chosen_with_the_mouse_in_any_lane_and_with_the_keyboard(play):
+def test_server_is_selectable_by_mouse_or_keyboard_in_any_lane(play):
     page = play()
     page.get_by_role("button", name="Pause").click()
     page.get_by_role("slider", name="Time").fill("12")
@@ -78,7 +78,7 @@ def test_a_server_is_chosen_with_the_mouse_in_any_lane_and_with_the_keyboard(pla
 
 @pytest.fixture
 def lines(page, site):
-    """lines(query) -> the titles that are shown, on a page with three scenarios. above: what else stands on it."""
+    """lines(query) -> the visible titles on a page with three scenarios. `above` is extra HTML placed before them."""
     def shown(query: str = "", above: str = "") -> list[str]:
         entry = {"key": "raft-split-vote", "system": "raft", "tags": [], "text": "All stand, and Nobody wins."}
         site.answer("/search-index/", lambda _one: told({"concepts": {}, "scenarios": {"/scenarios/raft-split-vote/": entry}}))
@@ -91,13 +91,13 @@ def lines(page, site):
 
 
 def titles(page) -> list[str]:
-    """Of the lines in sight, what stands before their text."""
+    """The titles of the visible list items."""
     return page.evaluate("""[...document.querySelectorAll("li")]
         .filter((line) => line.offsetParent).map((line) => line.firstChild.textContent)""")
 
 
 @pytest.mark.proof
-def test_scenarios_are_found_by_all_that_they_tell_and_by_their_system(page, lines):
+def test_search_matches_scenario_text_and_system(page, lines):
     every = lines()
     assert every == ["Split votes", "Old value", "The duel"]
     for words, found in (("raft lease", ["Old value"]), ("PROPOSERS", ["The duel"]),
@@ -110,7 +110,7 @@ def test_scenarios_are_found_by_all_that_they_tell_and_by_their_system(page, lin
 
 
 @pytest.mark.proof
-def test_a_system_and_a_bug_narrow_the_list_and_stand_in_the_address(page, lines):
+def test_system_and_bug_filters_apply_and_appear_in_url(page, lines):
     lines()
     page.get_by_role("link", name="Raft", exact=True).click()
     page.get_by_label("bug").check()
@@ -122,7 +122,7 @@ def test_a_system_and_a_bug_narrow_the_list_and_stand_in_the_address(page, lines
         "The duel"]
 
 
-def test_links_on_the_page_lead_to_the_search_and_to_a_system_that_it_has_hidden(page, lines):
+def test_anchor_links_focus_search_and_reveal_filtered_out_system(page, lines):
     assert lines("?system=paxos&q=duel") == ["The duel"]
     page.get_by_role("link", name="Find").click()
     expect(page.get_by_role("searchbox")).to_be_focused()
@@ -132,7 +132,7 @@ def test_links_on_the_page_lead_to_the_search_and_to_a_system_that_it_has_hidden
 
 
 @pytest.mark.proof
-def test_a_folder_of_ones_own_systems_stands_above_the_search_and_disturbs_nothing(page, lines):
+def test_custom_systems_folder_does_not_break_search_or_prefetch(page, lines):
     ring = {"file": "ring.py", "title": "Token ring", "about": "", "kernel": "actors", "run": "/scenarios/ring/", "url": ""}
     own = render_to_string("_own_folder.html", {"folder": {"path": "/own", "files": [ring]}})
     assert lines("?q=duel", own)[1:] == ["The duel"]

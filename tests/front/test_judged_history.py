@@ -1,4 +1,4 @@
-"""The verdicts on a run's history, and the operations that they speak of."""
+"""The verdicts on a run's history, and the operations they refer to."""
 
 import pytest
 from playwright.sync_api import expect
@@ -9,11 +9,11 @@ from tests.front.site import told
 MODELS = ["Linearizable", "Sequentially consistent", "Causally consistent", "Converged"]
 
 WHOLE = 0.95
-"""How much of a row in sight can be seen: a browser scrolls by whole pixels, and rows begin between them."""
+"""The visible fraction at which a row counts as in view: browsers scroll by whole pixels, but rows start at fractional ones."""
 
 
 def answer(operations):
-    """What the judges say: the first model is broken by `operations`."""
+    """A checker response in which `operations` violate the first model."""
     rows = [{"model": title.lower().replace(" ", "_"), "title": title, "verdict": "yes", "said": "One order explains it.",
              "witness": operations} for title in MODELS]
     rows[0] |= {"verdict": "no", "said": "No order explains these answers.", "witness": None, "conflict": operations, "smallest": True}
@@ -36,7 +36,7 @@ def test_verdicts_and_operations_are_in_view_together(page, site):
 
 
 @pytest.mark.proof
-def test_the_operation_at_the_cursor_stays_in_sight_in_a_smaller_window(page, site):
+def test_current_operation_stays_visible_when_window_shrinks(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("raft-stale-read").open(page, site, t_ns=3_000_000_000)
     page.get_by_role("tab", name="History").click()

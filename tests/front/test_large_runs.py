@@ -18,7 +18,7 @@ def test_a_large_run_plays_without_an_error(page, site, open_run):
     expect(time).not_to_have_attribute("aria-valuenow", before)
 
 
-def test_the_diagram_of_a_hundred_thousand_messages_draws_arrows_only_when_few_are_in_view(page, site):
+def test_large_spacetime_diagram_draws_arrows_only_when_zoomed_in(page, site):
     large_runs.open_messages(page, site)
     page.get_by_role("tab", name="Space-time").click()
     large_runs.show_all_messages(page)

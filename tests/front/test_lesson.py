@@ -1,4 +1,4 @@
-"""Follow me, in the browser: what is asked before a class sees a run, and what a follower may do without disturbing anybody."""
+""""Follow me" in the browser: confirmation before a run is shared with a class, and what a follower can do without affecting others."""
 
 import pytest
 from playwright.sync_api import expect
@@ -13,7 +13,7 @@ PHONE = {"width": 390, "height": 844}
 
 @pytest.fixture
 def lead(page, site):
-    """lead(...) -> the FakeLesson whose stage has pressed "Follow me"."""
+    """lead(...) -> a FakeLesson on whose stage "Follow me" has been clicked."""
 
     def press(**options):
         fake = FakeLesson(**options)
@@ -28,7 +28,7 @@ def lead(page, site):
 
 @pytest.fixture
 def follow(page, site):
-    """The FakeLesson whose stage follows, and has heard of its teacher."""
+    """A FakeLesson whose stage is a follower and has received the teacher's state."""
     fake = FakeLesson(visibility="unlisted")
     fake.open(page, site, f"/runs/{fake.first[0]['id']}/?t=1&follow={CODE}", t_ns=S)
     expect(page.locator(".lesson-strip")).to_contain_text("You are following your teacher")
@@ -40,7 +40,7 @@ def stands_at(page, at_s):
     expect(page.get_by_role("slider", name="Time")).to_have_attribute("aria-valuenow", f"{at_s:.3f}")
 
 
-def test_the_link_is_shown_large_and_the_run_can_be_read_by_it(page, lead):
+def test_starting_a_lesson_shows_code_and_shares_the_run(page, lead):
     fake = lead()
     dialog = page.get_by_role("dialog", name="Follow me")
     expect(dialog.get_by_text("K7P 2QX")).to_be_visible()
@@ -51,14 +51,14 @@ def test_the_link_is_shown_large_and_the_run_can_be_read_by_it(page, lead):
 
 
 @pytest.mark.proof
-def test_a_teacher_whose_server_nobody_else_can_reach_is_told(page, site):
+def test_teacher_is_warned_about_loopback_address(page, site):
     FakeLesson().open(page, site, t_ns=2 * S, loopback=True)
     page.get_by_role("button", name="Follow me").click()
     expect(page.get_by_role("dialog", name="Follow me")).to_contain_text("This address only works on this machine.")
 
 
 @pytest.mark.proof
-def test_a_run_that_is_readable_already_stays_as_it_is(page, lead):
+def test_public_run_keeps_its_visibility(page, lead):
     fake = lead(visibility="public")
     expect(page.get_by_role("dialog", name="Follow me")).to_be_visible()
     assert fake.patched == []
@@ -66,7 +66,7 @@ def test_a_run_that_is_readable_already_stays_as_it_is(page, lead):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("yes", [False, True])
-def test_a_private_recording_is_shown_only_after_a_yes(page, lead, yes):
+def test_sharing_private_recording_needs_confirmation(page, lead, yes):
     page.once("dialog", lambda dialog: dialog.accept() if yes else dialog.dismiss())
     fake = lead(refusal="Sharing this reveals the requests of a private recording.")
     if yes:
@@ -74,10 +74,10 @@ def test_a_private_recording_is_shown_only_after_a_yes(page, lead, yes):
     else:
         expect(page.get_by_role("button", name="Follow me")).not_to_have_attribute("aria-pressed", "true")
         assert [message for message in fake.heard if message["do"] == "lead"] == []
-    page.troubles.clear()  # that the server said no at first
+    page.troubles.clear()  # the expected 409 before confirmation
 
 
-def test_the_end_offers_to_make_runs_and_their_branches_private_again(page, lead):
+def test_ending_lesson_offers_to_make_runs_and_branches_private(page, lead):
     fake = lead()
     page.get_by_role("dialog").get_by_role("button", name="Close").click()
     for key in "nnnc":
@@ -92,7 +92,7 @@ def test_the_end_offers_to_make_runs_and_their_branches_private_again(page, lead
 
 
 @pytest.mark.proof
-def test_who_looks_at_a_node_still_follows_the_time(page, follow):
+def test_follower_stays_synced_while_inspecting(page, follow):
     page.get_by_role("application").focus()
     page.keyboard.press("n")
     page.get_by_role("tab", name="Charts").click()
@@ -105,7 +105,7 @@ def test_who_looks_at_a_node_still_follows_the_time(page, follow):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("take", ["ArrowRight", "Space", "]"])
-def test_who_takes_the_clock_is_on_their_own_until_one_button_leads_back(page, follow, take):
+def test_playback_keys_detach_follower_until_rejoin(page, follow, take):
     page.get_by_role("application").focus()
     page.keyboard.press(take)
     strip = page.locator(".lesson-strip")
@@ -120,7 +120,7 @@ def test_who_takes_the_clock_is_on_their_own_until_one_button_leads_back(page, f
 
 
 @pytest.mark.proof
-def test_a_playing_stage_is_joined_where_it_is(page, follow):
+def test_follower_joins_playback_in_progress(page, follow):
     follow.tell(t_ns=8 * S, playing=True, speed=0.001)
     expect(page.get_by_role("button", name="Pause")).to_be_visible()
     expect(page.get_by_role("combobox", name="Speed")).to_have_value("0.001")
@@ -128,7 +128,7 @@ def test_a_playing_stage_is_joined_where_it_is(page, follow):
 
 
 @pytest.mark.proof
-def test_what_is_wrong_is_said_and_the_end_leaves_the_stage_to_its_viewer(page, follow):
+def test_status_bar_announces_lesson_state_and_closes_at_the_end(page, follow):
     strip = page.locator(".lesson-strip")
     said = {"away": "currently away", "silent": "resume automatically", "led": "You are following", "over": "You can now explore"}
     for state, words in said.items():
@@ -139,7 +139,7 @@ def test_what_is_wrong_is_said_and_the_end_leaves_the_stage_to_its_viewer(page, 
     expect(strip).to_have_count(0)
 
 
-def test_the_strip_takes_a_line_of_a_phone(page, follow):
+def test_status_bar_is_one_line_on_mobile(page, follow):
     page.set_viewport_size(PHONE)
     strip = page.locator(".lesson-strip")
     assert strip.bounding_box()["height"] <= 36
@@ -150,7 +150,7 @@ def test_the_strip_takes_a_line_of_a_phone(page, follow):
 
 
 @pytest.mark.proof
-def test_nothing_that_leads_a_class_keeps_anybody_out(page, lead):
+def test_teacher_ui_has_no_accessibility_violations(page, lead):
     lead()
     dialog = page.get_by_role("dialog", name="Follow me")
     expect(dialog).to_be_visible()
@@ -160,7 +160,7 @@ def test_nothing_that_leads_a_class_keeps_anybody_out(page, lead):
 
 
 @pytest.mark.proof
-def test_nothing_that_follows_keeps_anybody_out(page, follow):
+def test_follower_ui_has_no_accessibility_violations(page, follow):
     page.get_by_role("button", name="Go to the start").click()
     expect(page.get_by_role("button", name="Rejoin the teacher")).to_be_visible()
     assert list(barriers(page, {"include": [[".lesson-strip"]]})) == []

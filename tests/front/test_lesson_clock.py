@@ -1,4 +1,4 @@
-"""A follower's stage goes by the teacher's clock: at once where it is far off, gently where it is near, whatever way messages take."""
+"""A follower's stage syncs to the teacher's clock regardless of message delay: it jumps for large offsets and slews for small ones."""
 
 import pytest
 
@@ -17,28 +17,30 @@ LOAD = """async () => {
 
 @pytest.fixture
 def clocks(page, site):
-    """What the browser makes of an expression; the follower's clock is 900 s ahead of the teacher's."""
+    """Evaluate an expression in the browser. The follower's clock is 900 s ahead of the teacher's."""
     page.goto(f"{site}/tests/front/charts/blank.html")
     page.evaluate(LOAD)
     return page.evaluate
 
 
-def test_the_moment_goes_on_at_the_pace_that_was_said(clocks):
+def test_clock_advances_at_reported_speed(clocks):
     assert clocks("() => [905000, 906000, 907500].map((now) => heard().at(now) / 1e9)") == [10, 12, 15]
     assert clocks("() => heard({ playing: false }).at(999000) / 1e9") == 10
     assert clocks("() => heard({ speed: 'max' }).at(9999000) / 1e9") == 60
 
 
-def test_who_joins_late_counts_how_old_the_message_is(clocks):
+def test_late_joiner_accounts_for_message_age(clocks):
     assert clocks("() => heard({}, 3000).at(905000) / 1e9") == 16
 
 
-def test_a_pace_that_will_change_is_known_ahead(clocks):
-    """From 0.5 to 4 simulated seconds in one of the viewer's, at 11 s: two seconds get there, and the third goes on from it."""
+def test_scheduled_speed_change_is_applied(clocks):
+    """The speed changes from 0.5 to 4 at 11 s of simulated time: two wall-clock seconds reach that point, and the third runs at the new
+    speed.
+    """
     assert clocks("() => heard({ speed: 'auto', stretches: [[11e9, 0.5], [60e9, 4]] }).at(908000) / 1e9") == 15
 
 
-def test_the_quickest_message_tells_how_far_clocks_are_apart(clocks):
+def test_clock_offset_is_estimated_from_fastest_message(clocks):
     told = clocks("""() => {
       const clock = heard({}, 0, 905400);
       const before = clock.at(907000);
@@ -49,7 +51,7 @@ def test_the_quickest_message_tells_how_far_clocks_are_apart(clocks):
     assert told == pytest.approx([13.2, 15.96])
 
 
-def test_another_machine_that_leads_has_another_clock(clocks):
+def test_new_leader_machine_resets_clock_offset(clocks):
     assert clocks("""() => {
       const clock = heard();
       clock.hear({ ...told, said_ms: 800000 }, 0, 906000);
@@ -57,7 +59,7 @@ def test_another_machine_that_leads_has_another_clock(clocks):
     }""") == 12
 
 
-def test_a_small_lag_is_made_up_within_seconds_and_without_a_step(clocks):
+def test_small_lag_is_corrected_smoothly_within_seconds(clocks):
     late, steps = clocks("""() => {
       const leads = heard();
       const own = new Clock(60e9, 2);
@@ -75,5 +77,5 @@ def test_a_small_lag_is_made_up_within_seconds_and_without_a_step(clocks):
     assert min(steps) > 0.74 and max(steps) < 1.26
 
 
-def test_whoever_is_far_off_jumps(clocks):
+def test_large_offset_causes_a_jump(clocks):
     assert clocks("() => [catchUpRate(0), catchUpRate(1.5), catchUpRate(-1.5)]") == [1, None, None]

@@ -22,7 +22,7 @@ class Stage:
     """A real stage of real runs; `check` compares what its frames show."""
 
     def __init__(self, page, site, runs):
-        """Shows `runs`, a FakeCluster, with every text on a canvas drawn after the reader has begun to listen."""
+        """Show `runs`, a FakeCluster, so that all canvas text is drawn after the frame reader has started listening."""
         self.page, self.runs = page, runs
         self.compared = Counter()
         """(quantity, place) -> in how many frames it was compared with another place."""
@@ -37,7 +37,7 @@ class Stage:
         return self.page.evaluate(READER, list(call))
 
     def check(self, frames):
-        """Fails with every quantity that has several values in one of `frames`."""
+        """Fail, listing every quantity that has conflicting values in any of `frames`."""
         wrong = [text for frame in frames for lane in range(len(frame["lanes"])) for text in self._contradictions(frame, lane)]
         assert not wrong, "\n".join(wrong)
 
@@ -83,7 +83,7 @@ FAILING_SERVICE = document("architecture", 2.1, {
 
 
 @pytest.mark.proof
-def test_a_comparison_has_one_queue_length_in_every_frame_while_it_plays(page, site):
+def test_comparison_queue_length_is_consistent_during_playback(page, site):
     lanes = [("Round robin", {}), ("Random", {"strategy": {"name": "random"}})]
     stage = Stage(page, site, FakeCluster(SLOW_SERVER, lanes))
     frames = stage.ask("playing", S, 0.5, 16)
@@ -93,7 +93,7 @@ def test_a_comparison_has_one_queue_length_in_every_frame_while_it_plays(page, s
     assert stage.places("queue of server-3") >= {"card", "list", "spoken table"}
 
 
-def test_gauges_are_those_of_the_nodes_between_samples_at_an_action_and_in_the_charts(page, site):
+def test_gauges_match_node_state_between_samples_at_actions_and_in_charts(page, site):
     stage = Stage(page, site, FakeCluster(PARTITIONED_STORE))
     draw = random.Random(1)
     frames = [stage.ask("paused", t_ns, False) for t_ns in (800_000_000, 799_999_999, *draw.sample(range(S), 8))]
@@ -106,7 +106,7 @@ def test_gauges_are_those_of_the_nodes_between_samples_at_an_action_and_in_the_c
 
 
 @pytest.mark.proof
-def test_an_architecture_counts_all_requests_in_progress_and_has_no_times_without_a_response(page, site):
+def test_architecture_counts_pending_requests_and_has_no_latency_without_responses(page, site):
     stage = Stage(page, site, FakeCluster(FAILING_SERVICE))
     start = stage.ask("paused", 0, False)
     assert set(start["lanes"][0]["transport"].values()) == {"unknown"}  # before the first sample
@@ -131,7 +131,7 @@ def as_older_engines_stored(payload):
 
 
 @pytest.mark.proof
-def test_an_older_run_shows_its_last_sample_says_so_and_has_no_epsilon_without_noise(page, site):
+def test_older_run_shows_last_sample_with_note_and_no_epsilon_without_noise(page, site):
     for scenario, t_ns, title, value in ((PARTITIONED_STORE, 800_400_000, "Replicas up", "3"),
                                          ("federated-two-liars", 6_001_000_000, "Privacy budget spent (epsilon)", None)):
         runs = FakeCluster(scenario)
@@ -159,7 +159,7 @@ MOMENTS = {
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", MOMENTS)
-def test_a_quantity_is_the_same_in_all_of_its_places_paused_and_playing(page, site, key):
+def test_quantity_is_consistent_across_views_paused_and_playing(page, site, key):
     seconds, name, places = MOMENTS[key]
     stage = Stage(page, site, FakeCluster(key))
     stage.check([*[stage.ask("paused", round(at_s * S), False) for at_s in seconds], *stage.ask("playing", round(seconds[0] * S), 1, 12)])
@@ -174,7 +174,7 @@ def test_each_lane_of_a_comparison_of_protocols_has_its_own_values(page, site):
 
 
 def moments(scenario):
-    """The start and the end, every action, and some seeded times that are no sample's."""
+    """The start, the end, the times of the first four actions, and some seeded random times between samples."""
     draw = random.Random(scenario.seed)
     actions = [action.at_ns for action in scenario.deeds()][:4]
     return [0, *actions, *[draw.randrange(scenario.duration_ns) for _ in range(4)], scenario.duration_ns]
@@ -182,7 +182,7 @@ def moments(scenario):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", library.builtin())
-def test_every_beat_and_other_moments_of_a_built_in_scenario(page, site, key):
+def test_builtin_scenario_frames_are_consistent(page, site, key):
     scenario = library.builtin()[key]
     stage = Stage(page, site, FakeCluster(key))
     beats = [beat["at_ns"] for beat in scenario.document().get("beats", ())]

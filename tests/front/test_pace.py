@@ -1,4 +1,4 @@
-"""The pace that follows what happens shows every built-in scenario in about a minute. From its events, not by watching."""
+"""Automatic playback speed shows every built-in scenario in about a minute. The time is computed from its events, not by real playback."""
 
 import json
 
@@ -47,7 +47,7 @@ MEASURE = """async (run) => {
 
 @pytest.mark.quick_rows("raft-figure-8-broken")
 @pytest.mark.parametrize("key", sorted(library.builtin(), key=lambda key: (key != "raft-figure-8-broken", key)))
-def test_every_scenario_is_seen_in_a_minute_and_its_first_event_soon(page, site, key):
+def test_scenario_plays_in_about_a_minute_with_early_first_event(page, site, key):
     document = parse(library.builtin()[key].document())
     plan, payloads = play.prepare(document).plan, computed(document.document()).payloads
     run = {"duration_ns": document.duration_ns, "window_ns": plan.window_ns, "sample_ns": plan.sample_ns,

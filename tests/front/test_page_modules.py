@@ -1,4 +1,4 @@
-"""What a page loads: the modules of what it shows, and a system's own file where there is one."""
+"""A page loads only the modules for what it shows, plus the system-specific module if there is one."""
 
 import json
 from pathlib import Path
@@ -46,10 +46,10 @@ SHOWN = {
     "systems/load_balancer/stage.js": (135, 540, STAGE | {"systems"}),
     "stage/stage_actors.js": (150, 600, STAGE | {"history", "pictures"}),
 }
-"""For the module of each page: how many modules it may load, how many kB, and from which folders."""
+"""Page module -> (maximum module count, maximum kB, allowed folders)."""
 
 
-def test_every_page_says_what_it_may_load():
+def test_every_page_has_a_module_budget():
     assert {found.path.relative_to(OWN).as_posix() for found in opened(OWN / "main.js")} == set(SHOWN)
 
 
@@ -73,7 +73,7 @@ def test_every_system_has_one_folder():
 
 
 @pytest.mark.parametrize("key", SYSTEMS)
-def test_a_stage_loads_no_other_system_and_keeps_its_budget(key):
+def test_stage_loads_no_other_system_and_stays_in_budget(key):
     assert {system_of(file, OWN) for file in stage_files(key, dynamic=True)} == {None, key}
     files = stage_files(key, dynamic=False)
     assert len(files) <= STAGE_MODULES
@@ -123,7 +123,7 @@ def scenario_of(system: str) -> dict:
     return next(scenario.document() for scenario in library.builtin().values() if scenario.system == system)
 
 
-def test_a_card_asks_for_the_stage_once_somebody_is_about_to_run_something(page, site):
+def test_hovering_run_button_prefetches_stage(page, site):
     asked = []
     page.on("request", lambda request: asked.append(request.url))
     config = pages.document()["config"]
@@ -140,7 +140,7 @@ def test_a_card_asks_for_the_stage_once_somebody_is_about_to_run_something(page,
 
 
 @pytest.mark.proof
-def test_one_file_gives_a_system_its_own_picture_and_headline(page, site):
+def test_system_module_overrides_picture_and_headline(page, site):
     source = """
         import { Picture as Cards } from "../pictures/cards.js";
         export class Picture extends Cards {
@@ -161,7 +161,7 @@ def test_one_file_gives_a_system_its_own_picture_and_headline(page, site):
 
 @pytest.fixture(scope="module")
 def collected(tmp_path_factory):
-    """Where `collectstatic` puts the real tree for a deployed server, and {name: hashed name} of all of it."""
+    """The production `collectstatic` output directory for the real static files, and their {name: hashed name} manifest."""
     from django.conf import settings
     from django.test.utils import override_settings
 
@@ -179,12 +179,12 @@ def test_every_import_is_found_under_its_hashed_name(collected):
     for file in modules(OWN):
         hashed = root / names[file.relative_to(ROOT / "static").as_posix()]
         for find in (imports, opened):
-            wanted = [root / names[one.path.relative_to(ROOT / "static").as_posix()] for one in find(file)]
-            assert [one.path for one in find(hashed)] == wanted, file
+            wanted = [root / names[imported.path.relative_to(ROOT / "static").as_posix()] for imported in find(file)]
+            assert [imported.path for imported in find(hashed)] == wanted, file
 
 
 @pytest.mark.proof
-def test_a_stage_with_a_file_of_its_own_runs_under_hashed_names(page, site, collected):
+def test_stage_with_system_module_runs_under_hashed_names(page, site, collected):
     root, names = collected
     asked, wrong = set(), []
     page.on("pageerror", lambda error: wrong.append(str(error)))

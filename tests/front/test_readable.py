@@ -1,4 +1,4 @@
-"""What the pictures of the stage say can be read: no letter is too small, and a long value is said in brief, not cut."""
+"""Legibility of the stage's canvas: text has a minimum font size, and long values are abbreviated, not truncated."""
 
 import pytest
 from playwright.sync_api import expect
@@ -31,7 +31,7 @@ OPEN = {"b11": {"state": "working", "since_ns": 5}, "b12": {"state": "preparing"
 @pytest.mark.quick_rows("racks-desk", "racks-phone", "protocol-desk", "protocol-phone")
 @pytest.mark.parametrize("size", [(1440, 900), (390, 844)], ids=["desk", "phone"])
 @pytest.mark.parametrize("stage", STAGES)
-def test_no_letter_on_a_picture_is_too_small(page, site, stage, size):
+def test_canvas_text_meets_minimum_font_size(page, site, stage, size):
     page.set_viewport_size({"width": size[0], "height": size[1]})
     page.add_init_script(f"({MEASURE})()")
     STAGES[stage]().open(page, site, t_ns=1_000_000_000)
@@ -48,12 +48,12 @@ def test_no_letter_on_a_picture_is_too_small(page, site, stage, size):
     ({"k0.2": {"write": True, "holders": ["a7"]}, "k0.0": {"write": True, "holders": []}}, "locks", 12, "k0.2, k0.0"),
     ({"data_node-4": "dead", "data_node-5": "dead", "data_node-6": "dead"}, "liveness", 12, "dn4 dead +2"),
     ({"number": 3, "node": "proposer-1"}, "ballot", 2, "3.p1"), (None, "current", 1, "–")])
-def test_a_long_value_is_said_by_what_is_most_telling_of_it(page, site, value, name, room, said):
+def test_long_value_is_abbreviated_to_its_key_fields(page, site, value, name, room, said):
     page.goto(f"{site}/tests/front/charts/blank.html")
     assert page.evaluate(BRIEF, [value, name, room]) == said
 
 
-def test_a_cut_is_marked_where_no_node_covers_the_mark(page, site):
+def test_link_failure_marker_is_not_covered_by_a_node(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     covered = page.evaluate("""async () => {
       const { Wires } = await import("/static/distviz/pictures/link_layer.js");

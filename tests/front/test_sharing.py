@@ -1,4 +1,4 @@
-"""Sharing what is on the stage: one step there, one step back."""
+"""Sharing a run from the stage, and making it private again, each in one step."""
 
 import pytest
 from playwright.sync_api import expect
@@ -11,13 +11,13 @@ CLIPBOARD = "() => navigator.clipboard.readText()"
 
 @pytest.fixture
 def stage():
-    """One Run, paused where it is opened."""
+    """A single run that opens paused."""
     return FakeStage([("", {"seconds": 4})])
 
 
 @pytest.fixture
 def asked(page, site, stage):
-    """Opens the stage of a private Run at 1.5 s; the changes that are asked for."""
+    """Open the stage of a private run at 1.5 s and return the list of requested changes."""
     changes = []
 
     def answer(request):
@@ -33,7 +33,7 @@ def asked(page, site, stage):
     return changes
 
 
-def test_a_click_shares_the_moment_and_another_takes_it_back(page, site, stage, asked):
+def test_share_copies_timestamped_link_and_can_be_undone(page, site, stage, asked):
     page.get_by_role("button", name="Share this", exact=True).click()
     expect(page.get_by_text("Anyone with the link can now view this run. A link to this moment has been copied.")).to_be_visible()
     assert page.evaluate(CLIPBOARD) == f"{site}/runs/{stage.first[0]['id']}/?t=1.5"
@@ -43,7 +43,7 @@ def test_a_click_shares_the_moment_and_another_takes_it_back(page, site, stage, 
     assert asked == [(url, {"visibility": "unlisted"}), (url, {"visibility": "private"})]
 
 
-def test_the_keys_share_and_copy(page, asked):
+def test_share_and_copy_shortcuts(page, asked):
     page.keyboard.press("y")
     expect(page.get_by_text("Currently only you can open it.")).to_be_visible()
     assert asked == []
@@ -52,7 +52,7 @@ def test_the_keys_share_and_copy(page, asked):
     assert len(asked) == 1
 
 
-def test_the_dialog_has_the_html_of_a_frame(page, site, stage, asked):
+def test_share_dialog_has_embed_code(page, site, stage, asked):
     page.get_by_role("button", name="More ways to share").click()
     code = page.get_by_role("textbox", name="Embed code").input_value()
     assert f'src="{site}/embed/runs/{stage.first[0]["id"]}/?t=1.5"' in code and 'title="Round robin with one slow server"' in code
@@ -63,7 +63,7 @@ def test_the_dialog_has_the_html_of_a_frame(page, site, stage, asked):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("sure", [True, False])
-def test_where_only_this_computer_reaches_the_server_a_file_is_offered(page, site, stage, sure):
+def test_loopback_server_offers_html_export(page, site, stage, sure):
     stage.open(page, site, t_ns=0, loopback=True)
     asked = []
 
@@ -81,10 +81,10 @@ def test_where_only_this_computer_reaches_the_server_a_file_is_offered(page, sit
     page.get_by_role("button", name="Save as a single HTML file").click()
     expect(page.get_by_role("alert").filter(has_text="Too long.")).to_have_count(int(sure))
     assert asked == ["file.html", "file.html?confirm=true"][:1 + sure]
-    page.troubles.clear()  # that the server said no
+    page.troubles.clear()  # the server's error responses are expected
 
 
-def test_a_stage_that_only_shows_takes_no_action_and_offers_none(page, site, stage):
+def test_read_only_stage_disables_actions(page, site, stage):
     stage.open(page, site, t_ns=1_500_000_000, read_only=True, original="/runs/elsewhere/")
     canvas = page.get_by_role("application").first
     canvas.dblclick(position={"x": 200, "y": 300})

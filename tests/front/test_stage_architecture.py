@@ -1,4 +1,4 @@
-"""A request of an architecture is told call by call, with what it waited for; the results list the promises that apply."""
+"""Architecture stage: a request shows its calls and critical path, and the results list the applicable invariants."""
 
 import re
 
@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 
 
-def test_a_request_shows_its_calls_in_the_order_in_which_they_were_made_and_what_it_waited_for(page, site):
+def test_waterfall_shows_call_order_and_critical_path(page, site):
     FakeCluster("architecture-hotel-search").open(page, site, t_ns=5_000_000_000)
     page.get_by_role("tab", name="History").click()
     page.get_by_role("table").get_by_role("button", name=re.compile(r"^4\.\d+ s$")).first.click()
@@ -16,14 +16,15 @@ def test_a_request_shows_its_calls_in_the_order_in_which_they_were_made_and_what
     expect(calls).to_have_count(9)
     expect(calls.locator("button b")).to_have_text([
         "frontend-0", "search-0", "geo-0", "rate-0", "rates-0", "profile-0", "profiles-0", "recommendation-0", "reservation-0"])
-    expect(page.locator(".waterfall li.critical")).to_have_count(6)  # of geo and rate, and of three more, one each is the last to answer
+    # in each parallel group (geo and rate, and three other calls) only the last to respond is critical
+    expect(page.locator(".waterfall li.critical")).to_have_count(6)
     expect(page.locator(".waterfall")).to_contain_text("Bottleneck: rate (13.9 ms).")
     calls.nth(3).get_by_role("button").click()
     expect(page.locator(".transport-now")).to_contain_text("4.0")
 
 
 @pytest.mark.proof
-def test_the_results_list_the_promises_that_apply_and_any_broken_one_and_without_a_list_all(page, site):
+def test_results_list_applicable_and_violated_invariants_or_all_by_default(page, site):
     fake = FakeCluster("architecture-hotel-search")
     (summary,) = (run["summary"] for run in fake.runs.values())
     every = [check for check in fake.system["properties"] if not check["when"]]

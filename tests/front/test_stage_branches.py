@@ -1,4 +1,4 @@
-"""What stands beside the stage of a branch, and of a run that an older engine knew."""
+"""Details shown beside the stage for a branch, and for a run computed by an older engine."""
 
 import re
 import zlib
@@ -26,7 +26,7 @@ def with_stride(payload, stride):
 
 @pytest.fixture
 def shown(page, site):
-    """Opens the stage of a Run with these facts."""
+    """Open the stage of a run with the given fields."""
     page.set_viewport_size({"width": 1440, "height": 900})
 
     def open_stage(t_ns=S, **run):
@@ -37,14 +37,14 @@ def shown(page, site):
 
 
 @pytest.mark.proof
-def test_a_branch_shows_what_its_action_changed(shown):
+def test_branch_shows_impact_of_its_action(shown):
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE)
     table = inspector.get_by_role("table", name="Impact of the action")
     expect(table.get_by_role("row")).to_have_text(["from 1.000 s onwardswithout actionwith action", "p99322 ms667 ms", "Failed013"])
     expect(inspector.get_by_text("Time to recovery: 700 ms.")).to_be_visible()
 
 
-def test_it_also_stands_beside_the_node_that_was_hit(shown):
+def test_impact_is_also_shown_for_the_target_node(shown):
     crash = {"at_ns": S, "kind": "crash", "target": "server-2", "params": {}}
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE, journal=[crash])
     for server, times in (("server-2", 1), ("server-1", 0)):
@@ -55,7 +55,7 @@ def test_it_also_stands_beside_the_node_that_was_hit(shown):
 
 
 @pytest.mark.proof
-def test_a_queue_that_keeps_growing_has_no_latency(shown):
+def test_unstable_queue_reports_no_latency(shown):
     stable = {"key": "stable", "title": "No queue grows without bound", "unit": "yes", "better": 1, "before": True, "after": False}
     inspector = shown(parent="1", branch_at_ns=S, change=CHANGE | {"recovered_ns": None, "measures": [stable, SLOWER | {"after": None}]})
     expect(inspector.get_by_role("row", name="p99")).to_have_text("p99322 msunstable")
@@ -63,7 +63,7 @@ def test_a_queue_that_keeps_growing_has_no_latency(shown):
 
 
 @pytest.mark.proof
-def test_a_run_that_is_no_branch_says_nothing_of_it(shown):
+def test_root_run_has_no_impact_table(shown):
     inspector = shown(change=None)
     expect(inspector.get_by_role("row", name="sent")).to_be_visible()
     expect(inspector.get_by_text("Impact of the action")).to_have_count(0)
@@ -71,8 +71,8 @@ def test_a_run_that_is_no_branch_says_nothing_of_it(shown):
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("stride", "t_s", "words"), [(1, 1.52, ""), (2, 1.52, "about "), (2, 2, "")])
-def test_counts_between_two_samples_are_exact_or_say_about(page, site, stride, t_s, words):
-    """A window that keeps only every second request cannot be counted, so its samples are interpolated."""
+def test_interpolated_counts_are_marked_approximate(page, site, stride, t_s, words):
+    """A window that keeps only every second request has no exact counts, so its samples are interpolated."""
     page.set_viewport_size({"width": 1440, "height": 900})
     fake = FakeStage([("", PLAIN)])
     fake.payloads = {id: [with_stride(payload, stride) for payload in payloads] for id, payloads in fake.payloads.items()}
@@ -90,7 +90,7 @@ def test_counts_between_two_samples_are_exact_or_say_about(page, site, stride, t
     ({"outdated": True, "engine_version": "4", "older": None}, "engine 4", "This run was computed with engine version 4."),
     ({"outdated": False, "engine_version": "5", "older": {"engine_version": "4", "digest": "ab" * 32, "same": False, "measures": [SLOWER]}},
      "differs from engine 4", "The traces differ.")])
-def test_the_head_of_an_older_run_leads_to_what_is_old_and_what_is_new(page, site, run, short, words):
+def test_header_of_older_run_opens_engine_version_details(page, site, run, short, words):
     FakeCluster("paxos-duel", **run).open(page, site, t_ns=S)
     page.get_by_role("button", name=short, exact=True).click()
     expect(page.get_by_text(words)).to_be_visible()

@@ -1,4 +1,4 @@
-"""Small promises of the stage: names, times and words that are whole, and Actions whose consequence is seen."""
+"""Stage details: names, times and labels are not clipped, and the effect of an action is visible."""
 
 import re
 
@@ -23,7 +23,7 @@ def stage(page, site):
 
 
 @pytest.mark.proof
-def test_an_action_on_a_paused_picture_plays_on(stage):
+def test_action_while_paused_resumes_playback(stage):
     page = stage("paxos-lost-disk", 250_000_000)
     expect(page.get_by_role("button", name="Play", exact=True)).to_be_visible()
     page.mouse.dblclick(*point_on(page, "acceptor-2"))
@@ -33,7 +33,7 @@ def test_an_action_on_a_paused_picture_plays_on(stage):
 
 
 @pytest.mark.proof
-def test_heads_and_times_are_whole_where_room_is_scarce(stage):
+def test_crowded_space_time_labels_are_not_clipped(stage):
     page = stage("hdfs-lost-rack", 800_000_000_000)
     page.get_by_role("tab", name="Space-time").click()
     heads = page.get_by_role("group", name="Processes").get_by_role("button")
@@ -46,7 +46,7 @@ def test_heads_and_times_are_whole_where_room_is_scarce(stage):
 
 
 @pytest.mark.proof
-def test_the_palette_proposes_what_can_be_done_and_a_run_that_is_over_is_not_live(stage):
+def test_palette_selects_enabled_commands_and_finished_run_has_no_live_label(stage):
     page = stage("paxos-duel", 0)
     expect(page.locator(".transport-connection")).to_have_attribute("data-state", "live")
     expect(page.locator(".transport-connection")).to_have_text("")

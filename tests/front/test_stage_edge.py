@@ -1,4 +1,4 @@
-"""The stage of an edge system: a map of tiers on which the age of data is seen, from one device to ten thousand."""
+"""The stage of an edge system: a map of tiers that shows data age, for one to ten thousand devices."""
 
 import itertools
 import re
@@ -45,7 +45,7 @@ PAINTED = """async ([runs, ratio]) => {
 
 
 def scenario(duration_s, config, *actions):
-    """A document; an action is (second, kind, target, params)."""
+    """Build a scenario document. Each action is (second, kind, target, params)."""
     return {"format": "distviz-scenario/1", "system": "edge", "title": "Sites", "seed": 1, "duration_s": duration_s, "config": config,
             "actions": [{"at_ns": at * S, "kind": kind, "target": target, "params": params} for at, kind, target, params in actions]}
 
@@ -66,7 +66,7 @@ def ask(page, site):
 
 @pytest.fixture
 def stage(page, site):
-    """Opens a document at a second, and gives its server."""
+    """Open a scenario document at the given second and return its fake server."""
     def opened(document, at_s, size=(1440, 900), **more):
         page.set_viewport_size({"width": size[0], "height": size[1]})
         page.add_init_script(f"({MEASURE})()")
@@ -80,16 +80,16 @@ def stage(page, site):
 
 
 def written(page):
-    """The texts on the picture."""
+    """The strings drawn on the canvas."""
     return [text.partition(" px: ")[2] for text in page.evaluate("() => [...window.drawn.keys()]")]
 
 
 def box(page, node):
-    """Where a node stands in its picture."""
+    """The bounding box of a node on the canvas."""
     return page.evaluate("(node) => window.seen.picture.boxOf(node, window.seen.shown)", node)
 
 
-def test_data_is_fresh_while_it_is_no_older_than_devices_and_summaries_make_it(ask):
+def test_freshness_thresholds_follow_reading_and_summary_intervals(ask):
     def bounds(summary_s):
         config = {"readings": {"every_s": 10}, "sites": {"summary_s": summary_s}}
         return [ns / S for ns in ask("systems/edge/ages.js", "boundsOf", {"config": config, "duration_ns": 7200 * S})]
@@ -97,7 +97,7 @@ def test_data_is_fresh_while_it_is_no_older_than_devices_and_summaries_make_it(a
     assert bounds(60)[0] == 90
 
 
-def test_every_device_of_a_batch_has_the_grade_of_the_nearest_one_that_is_known(ask):
+def test_batched_device_takes_age_grade_of_nearest_sample(ask):
     def grades(heard_s, devices, at_s):
         return ask("systems/edge/ages.js", "gradesOf", [second * S for second in heard_s], devices, at_s * S, BOUNDS)
     assert grades([100, 800, 950, 990], 4, 1000) == [1, 1, 1, 1, 0]
@@ -106,7 +106,7 @@ def test_every_device_of_a_batch_has_the_grade_of_the_nearest_one_that_is_known(
     assert grades([0], 1, 100) == [0, 0, 1, 0, 0], "it is overdue"
 
 
-def test_a_batch_shows_as_many_broken_and_unconnected_devices_as_it_has(ask):
+def test_batch_dots_match_broken_and_disconnected_counts(ask):
     runs = ask("systems/edge/devices.js", "runsOf", [90, 0, 0, 10, 0], {"connected": 80, "broken": 4, "installing": 6, "updated": 30})
     dots = [(run["grade"], run["hollow"], run["update"]) for run in runs for _ in range(run["count"])]
     assert len(dots) == 100 and sum(hollow for _, hollow, _ in dots) == 20
@@ -115,14 +115,14 @@ def test_a_batch_shows_as_many_broken_and_unconnected_devices_as_it_has(ask):
 
 
 @pytest.mark.parametrize("ratio", [2, 1])
-def test_a_field_has_a_dot_for_each_device_and_old_ones_have_another_shape(page, ask, ratio):
+def test_each_device_is_a_dot_and_stale_ones_are_square(page, ask, ratio):
     runs = [{"count": 37, "grade": 3}, {"count": 58, "grade": 0}]
     middles, corners = zip(*page.evaluate(PAINTED, [runs, ratio]), strict=True)
     assert list(middles) == [[255, 0, 0, 255]] * 37 + [[0, 0, 255, 255]] * 58 + [[0, 0, 0, 0]] * 5
     assert [alpha > 200 for *_, alpha in corners] == [True] * 37 + [False] * 63, "a square reaches into its corners, a disc does not"
 
 
-def test_nothing_covers_anything_from_one_device_to_ten_thousand(page, ask):
+def test_layout_has_no_overlaps_up_to_ten_thousand_devices(page, ask):
     fleets = [(1, 1, 1), (3, 20, 1), (1, 60, 17), (20, 3, 167), (50, 4, 50), (2, 100, 500)]
     for fleet, (width, height) in itertools.product(fleets, (DESK, PHONE, SMALL_LANE)):
         plan = page.evaluate(PLACED, [*fleet, width, height])
@@ -133,12 +133,12 @@ def test_nothing_covers_anything_from_one_device_to_ten_thousand(page, ask):
 
 
 def within(inner, outer):
-    """Whether a box has some size, and lies in another."""
+    """Whether the inner box is non-empty and lies inside the outer box."""
     ways = (("x", "width"), ("y", "height"))
     return all(outer[at] <= inner[at] < inner[at] + inner[size] <= outer[at] + outer[size] for at, size in ways)
 
 
-def test_a_visitor_takes_a_free_seat_and_nobody_else_moves(ask):
+def test_roaming_device_takes_free_slot_and_others_stay(ask):
     homes = ["a", "b", "a", "b"]
     assert ask("systems/edge/layout.js", "seatsOf", homes, homes, 3) == [0, 0, 1, 1]
     assert ask("systems/edge/layout.js", "seatsOf", homes, ["b", "b", "a", "b"], 3) == [2, 0, 1, 1]
@@ -150,7 +150,7 @@ def test_a_slower_uplink_is_thinner(ask):
     assert widths[0] >= 1 and all(thick >= thin + 2 for thin, thick in itertools.pairwise(widths))
 
 
-def test_a_packet_has_the_name_that_mqtt_gives_it(ask):
+def test_packets_use_mqtt_names(ask):
     def name(kind, topic="", payload=None, **body):
         message = {"kind": kind, "title": kind, "body": body | {"message": {"topic": topic, "payload": payload}}}
         return ask("systems/edge/packets.js", "packetOf", message)["name"]
@@ -166,7 +166,7 @@ def test_a_packet_has_the_name_that_mqtt_gives_it(ask):
     (4.5, "Healthy: data from all 6 devices is fresh", ["spool 0 %", "3 devices"]),
     (6, "Degraded: the uplink of site-1 is down, but this has not been detected yet", ["down, undetected"]),
     (39, "there are conflicting values (19 and 23) at site-0, site-1 and cloud-0", ["conflict: 19 ≠ 23"])])
-def test_sentence_picture_and_screen_reader_follow_an_outage(page, stage, at_s, said, shown):
+def test_status_line_canvas_and_live_region_track_outage(page, stage, at_s, said, shown):
     stage(OUTAGE, at_s)
     expect(page.locator(".verdict-strip")).to_contain_text(said)
     expect(page.locator(".lane [aria-live]")).to_contain_text(said)
@@ -184,21 +184,21 @@ def test_sentence_picture_and_screen_reader_follow_an_outage(page, stage, at_s, 
      "is fresh", "Where the last task ran"),
     (scenario(20, {"devices": {"count": 1}, "readings": {"every_s": 1}, "mqtt": {"keep_alive_s": 4}}, (3, "move", "device-0", {"site": 1})),
      15, "the cloud lists 1 connected device as offline", "1 will message")], ids=["line", "update", "tasks", "will"])
-def test_what_else_happens_is_said_and_shown(page, stage, document, at_s, said, shown):
+def test_other_events_in_status_line_and_canvas(page, stage, document, at_s, said, shown):
     stage(document, at_s)
     expect(page.locator(".verdict-strip")).to_contain_text(said)
     assert shown in written(page)
 
 
 @pytest.mark.proof
-def test_a_device_that_has_moved_stands_under_its_new_site(page, stage):
+def test_moved_device_is_drawn_under_its_new_site(page, stage):
     stage(scenario(6, {"devices": {"count": 6}}, (3, "move", "device-0", {"site": 2})), 4)
     assert within(box(page, "device-0"), page.evaluate("() => window.seen.picture.plan.fields[2]"))
     assert {"src": "site-2", "dst": "device-0"}.items() <= page.evaluate("() => window.seen.picture.links()")[4].items()
 
 
 @pytest.mark.proof
-def test_a_line_across_an_uplink_cuts_it_and_a_double_click_crashes_a_device(page, stage):
+def test_drag_partitions_uplink_and_double_click_crashes_device(page, stage):
     fake = stage(OUTAGE, 3)
     site = box(page, "site-0")
     draw(page, (site["x"], site["y"] - 8), (site["x"] + site["width"], site["y"] - 8))
@@ -211,13 +211,13 @@ def test_a_line_across_an_uplink_cuts_it_and_a_double_click_crashes_a_device(pag
 
 
 @pytest.mark.proof
-def test_a_phone_has_the_legend_and_no_letter_that_is_too_small(page, stage):
+def test_phone_layout_has_legend_and_legible_text(page, stage):
     stage(OUTAGE, 19, size=(390, 844))
     assert {"Data age", "≤ 3 s", "spool full"} <= set(written(page))
     assert min(page.evaluate("() => [...window.drawn.values()]")) >= LEAST_PX - 0.05
 
 
-def test_lanes_are_compared_by_their_data_and_not_by_operations(page, stage):
+def test_lanes_are_compared_by_readings_not_operations(page, stage):
     stage(OUTAGE, 19, lanes=[("Small", {}), ("Large", {"sites": {"count": 2}})])
     expect(page.locator(".verdict-strip")).to_contain_text("0 in “Large”.")
     page.get_by_role("tab", name="Results").click()
@@ -227,14 +227,14 @@ def test_lanes_are_compared_by_their_data_and_not_by_operations(page, stage):
 
 
 @pytest.mark.proof
-def test_lanes_with_tasks_are_compared_by_how_long_these_take(page, stage):
+def test_lanes_with_tasks_are_compared_by_task_latency(page, stage):
     lanes = [(place, {"tasks": {"every_s": 1, "place": place}}) for place in ("device", "edge")]
     stage(scenario(3, {"devices": {"count": 1}}), 2.9, lanes=lanes)
     expect(page.locator(".verdict-strip")).to_contain_text(re.compile(r"Mean task latency: 500 ms in “device”, 11[23] ms in “edge”\."))
 
 
 @pytest.mark.proof
-def test_the_svg_of_a_moment_has_a_dot_for_each_device(page, stage):
+def test_svg_export_has_a_dot_per_device(page, stage):
     stage(scenario(3, {"devices": {"count": 120, "nodes": 3}, "readings": {"every_s": 1}, "mqtt": {"wills": False}}), 2.9)
     root: ElementTree.Element = saved_svg(page)
     assert {"site-2", "Devices by data age", "40 devices"} <= set(texts(root))

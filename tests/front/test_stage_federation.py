@@ -1,4 +1,4 @@
-"""The stage of federated learning: every node has its place and its state, and the model at the cursor reads what is drawn."""
+"""The federated learning stage: node layout and state, and classification of a drawn digit by the model at the cursor."""
 
 from itertools import combinations
 
@@ -55,13 +55,13 @@ def opened(page, site, stage, t_ns=END, size=(1440, 900)):
 
 
 def box_of(page, place):
-    """Where the layout puts the node at that place of the cast, in the picture's own coordinates."""
+    """The layout box of the node at the given index, in canvas coordinates."""
     area = page.locator(".lane-canvas").bounding_box()
     return page.evaluate(PLACED, [20, round(area["width"]), round(area["height"])])["boxes"][place]
 
 
 def write(page, *strokes):
-    """With the mouse on the pad, through points of a paper of 100 x 100."""
+    """Draw strokes on the pad with the mouse. Points are on a 100 x 100 grid."""
     paper = page.locator(".digit-paper").bounding_box()
     for points in strokes:
         for place, (x, y) in enumerate(points):
@@ -77,7 +77,7 @@ def blank(page, site):
     return page
 
 
-def test_nothing_covers_anything_at_any_size(blank):
+def test_layout_has_no_overlaps_at_any_size(blank):
     for clients in (1, 5, 20, 200):
         for width, height in ((850, 560), (1500, 760), (366, 580), (366, 340), (480, 200), (760, 150)):
             plan = blank.evaluate(PLACED, [clients, width, height])
@@ -88,7 +88,7 @@ def test_nothing_covers_anything_at_any_size(blank):
                        for box in boxes)
 
 
-def test_a_client_is_late_once_its_round_has_gone_on_without_it(blank):
+def test_client_is_a_straggler_after_missing_its_round(blank):
     asked = {"round": 3, "phase": "training", "picked": ["c"]}
     over = {"round": 4, "phase": "resting", "picked": ["c"]}
     ignored = over | {"answered": ["c"], "directions": [{"client": "c", "kept": False}]}
@@ -101,7 +101,7 @@ def test_a_client_is_late_once_its_round_has_gone_on_without_it(blank):
     assert blank.evaluate(ACTIVITY, cases) == [activity for *_, activity in cases]
 
 
-def test_a_drawing_is_prepared_as_the_optical_digits_were(blank):
+def test_drawing_is_preprocessed_like_optical_digits(blank):
     seven = [[[10, 10], [70, 10], [30, 90]]]
     small = [[[x / 4 + 50, y / 4] for x, y in seven[0]]]
     large, little, dash, dot, nothing = blank.evaluate(BLOCKS, [seven, small, [[[0, 5], [90, 5]]], [[[5, 5]]], []])
@@ -111,7 +111,7 @@ def test_a_drawing_is_prepared_as_the_optical_digits_were(blank):
 
 
 @pytest.mark.proof
-def test_the_trained_model_reads_ordinary_handwriting(blank):
+def test_trained_model_recognises_handwriting(blank):
     stage = federation()
     model = blank.evaluate("""async (bytes) => {
       const { decodeSegment } = await import("/static/distviz/trace/decode.js");
@@ -125,7 +125,7 @@ def test_the_trained_model_reads_ordinary_handwriting(blank):
 
 
 @pytest.mark.proof
-def test_a_digit_drawn_with_the_mouse_is_read_before_and_after_an_attack(page, site):
+def test_drawn_digit_is_classified_before_and_after_attack(page, site):
     opened(page, site, federation(**ATTACK))
     before, after = page.locator(".digit-answer").nth(0), page.locator(".digit-answer").nth(1)
     write(page, [(60, 10), (22, 64), (80, 64)], [(62, 12), (62, 90)])
@@ -139,7 +139,7 @@ def test_a_digit_drawn_with_the_mouse_is_read_before_and_after_an_attack(page, s
 
 
 @pytest.mark.proof
-def test_the_keyboard_chooses_a_sample_and_the_model_is_that_of_the_cursor(page, site):
+def test_keyboard_selects_sample_and_model_follows_cursor(page, site):
     opened(page, site, federation(**ATTACK), t_ns=5 * S)
     page.get_by_role("group", name="Sample digits").get_by_role("button", name="7").press("Enter")
     expect(page.locator(".digit-answer b")).to_have_text(["7"])
@@ -149,7 +149,7 @@ def test_the_keyboard_chooses_a_sample_and_the_model_is_that_of_the_cursor(page,
 
 
 @pytest.mark.proof
-def test_each_lane_reads_the_same_drawing_with_its_own_model(page, site):
+def test_each_lane_classifies_the_digit_with_its_own_model(page, site):
     opened(page, site, federation(("Mean", {}), ("Median", {"aggregator": "median"}), **ATTACK), t_ns=END - 1)
     write(page, [(20, 14), (78, 14), (42, 90)])
     expect(page.locator(".digit-answer", has_text="Median").locator("b")).to_have_text("7")
@@ -158,7 +158,7 @@ def test_each_lane_reads_the_same_drawing_with_its_own_model(page, site):
 
 
 @pytest.mark.proof
-def test_the_picture_is_told_to_a_screen_reader(page, site):
+def test_canvas_has_screen_reader_description(page, site):
     opened(page, site, federation(**ATTACK))
     expect(page.locator(".lane tr", has_text="client-0")).to_contain_text("poisoning")
     expect(page.locator(".lane tr", has_text="client-7")).to_contain_text("examples covering all digits")
@@ -167,7 +167,7 @@ def test_the_picture_is_told_to_a_screen_reader(page, site):
 
 
 @pytest.mark.proof
-def test_a_client_is_selected_crashed_and_cut_off_by_hand(page, site):
+def test_mouse_selects_crashes_and_partitions_client(page, site):
     stage = opened(page, site, federation(rounds=2), t_ns=S // 2)
     area, box = page.locator(".lane-canvas").bounding_box(), box_of(page, 4)
     page.mouse.dblclick(area["x"] + box["x"] + 20, area["y"] + box["y"] + 20)
@@ -180,7 +180,7 @@ def test_a_client_is_selected_crashed_and_cut_off_by_hand(page, site):
     expect(page.locator(".cut-chip")).to_contain_text("client-0")
 
 
-def test_every_kind_of_trouble_is_told_and_written_on_its_card(page, site):
+def test_every_client_fault_appears_in_node_table_and_on_card(page, site):
     page.add_init_script(f"({MEASURE})()")
     ills = [{"at_ns": 1, "kind": "crash", "target": "client-5"}, {"at_ns": 1, "kind": "pause", "target": "client-6"}]
     devices = {"stragglers": 3, "dropout": 0.3}
@@ -197,7 +197,7 @@ def test_every_kind_of_trouble_is_told_and_written_on_its_card(page, site):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("size", [(390, 844), (1440, 900)], ids=["phone", "desk"])
-def test_no_letter_of_a_federation_is_too_small(page, site, size):
+def test_federation_meets_minimum_font_size(page, site, size):
     page.add_init_script(f"({MEASURE})()")
     opened(page, site, federation(**ATTACK), size=size)
     drawn = dict(page.evaluate("() => [...window.drawn]"))

@@ -1,4 +1,4 @@
-"""A link to a moment shows the same picture as seeking to that moment, in every system."""
+"""In every system, a deep link to a time renders the same picture as seeking to that time."""
 
 import pytest
 from playwright.sync_api import expect
@@ -13,7 +13,7 @@ SCENARIOS = (
 )
 SIZE = {"width": 1280, "height": 800}
 SHARE = 5 / 16
-"""How far along the timeline the moment lies; exact as a binary fraction, so that the pointer hits it to the nanosecond."""
+"""The position on the timeline. It is an exact binary fraction, so the pointer hits it to the nanosecond."""
 
 LAYERS = """() => [...document.querySelectorAll(".lane-canvas canvas")].map((canvas) => canvas.toDataURL())"""
 DIFFERING = """async (wanted) => {
@@ -34,7 +34,7 @@ DIFFERING = """async (wanted) => {
   }
   return count;
 }"""
-"""How many colour values differ visibly. A box that is painted over leaves a faint trace at its rounded corners."""
+"""Counts the colour values that differ visibly. Painting over a box leaves a faint residue at its rounded corners."""
 LOOKS = 40
 NEXT_FRAMES = "async () => { for (let left = 3; left > 0; left -= 1) await new Promise(requestAnimationFrame); }"
 CLICK = """(track, share) => {
@@ -72,7 +72,7 @@ def test_every_built_in_system_is_covered():
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", SCENARIOS)
-def test_a_link_shows_the_picture_that_seeking_shows(page, site, key):
+def test_deep_link_renders_the_same_as_seeking(page, site, key):
     stage, linked = FakeCluster(key), page.context.new_page()
     for each in (page, linked):
         each.set_viewport_size(SIZE)

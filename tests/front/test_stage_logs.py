@@ -1,4 +1,4 @@
-"""The logs of all servers stand side by side, aligned by index, with the entries that matter in view."""
+"""The servers' logs are shown side by side, aligned by index, with the relevant entries in view."""
 
 import re
 
@@ -25,12 +25,12 @@ def left_out(columns):
     return sum(column["until"] - column["from"] + 1 for column in columns if "from" in column)
 
 
-def test_a_short_log_is_shown_whole_from_its_first_entry(ask):
+def test_short_log_is_shown_in_full(ask):
     columns = ask("layouts/logs.js", "columnsOf", {"first": 1, "last": 9, "parting": None}, 20)
     assert shown(columns) == list(range(1, 21))
 
 
-def test_a_long_log_keeps_its_newest_entries_and_those_that_differ_in_view_and_counts_the_others(ask):
+def test_long_log_shows_newest_and_divergent_entries_and_counts_the_rest(ask):
     for parting in ([68, 70], [1, 1], [113, 113], [60, 115], None):
         for fitting in (10, 19, 33):
             columns = ask("layouts/logs.js", "columnsOf", {"first": 1, "last": 115, "parting": parting}, fitting)
@@ -40,7 +40,7 @@ def test_a_long_log_keeps_its_newest_entries_and_those_that_differ_in_view_and_c
             assert left_out(columns) + len([index for index in seen if index <= 115]) == 115
 
 
-def test_what_all_have_in_a_snapshot_takes_no_column_each(ask):
+def test_compacted_prefix_collapses_to_one_column(ask):
     columns = ask("layouts/logs.js", "columnsOf", {"first": 84, "last": 90, "parting": None}, 20)
     assert columns[0] == {"from": 1, "until": 83} and shown(columns)[0] == 84
 
@@ -54,7 +54,7 @@ def test_three_to_nine_logs_leave_room_for_their_servers(ask, size):
         assert area["label"] + area["fitting"] * area["cell"] <= area["width"]
 
 
-def test_where_there_is_no_room_the_cards_show_the_logs_as_ever(ask):
+def test_no_log_area_without_space_or_logs(ask):
     assert ask("layouts/logs.js", "logArea", 5, 530, 290) is None and ask("layouts/logs.js", "logArea", 0, 1074, 645) is None
 
 
@@ -77,12 +77,12 @@ EXTENT = """async ([nodes, system]) => {
     ([[1, 1, 2, 2], [1, 1]], [3, 3]),
     ([[1, 2, 2, 4], [1, 3, 3, 4]], [2, 3]),
 ])
-def test_logs_part_where_entries_differ_or_else_where_one_ends(page, ask, logs, parting):
+def test_logs_diverge_at_conflict_or_end_of_shortest_log(page, ask, logs, parting):
     nodes = [server(f"server-{place}", terms) for place, terms in enumerate(logs)]
     assert page.evaluate(EXTENT, [nodes, RAFT])["parting"] == parting
 
 
-def test_a_snapshot_counts_as_the_entries_that_it_stands_for(page, ask):
+def test_snapshot_counts_as_its_compacted_entries(page, ask):
     nodes = [server("server-0", [2, 2], snapshot=40), server("server-1", [1, 1, 2, 2], snapshot=38)]
     assert page.evaluate(EXTENT, [nodes, RAFT]) == {"first": 39, "last": 42, "parting": None}
 
@@ -105,7 +105,7 @@ PAINTED = """async ([states, system]) => {
 }"""
 
 
-def test_a_picture_that_was_changed_bit_by_bit_is_the_one_that_is_drawn_at_once(page, ask):
+def test_incremental_redraw_matches_full_redraw(page, ask):
     ask("layouts/logs.js", "logArea", 3, 900, 700)
     long = [1] * 60
     states = [
@@ -133,7 +133,7 @@ WHERE = """async ([node, index]) => {
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("width", "height"), [(1440, 900), (390, 844)])
-def test_an_entry_says_what_it_is_and_leads_to_its_server(page, site, width, height):
+def test_entry_has_tooltip_and_click_selects_its_server(page, site, width, height):
     page.set_viewport_size({"width": width, "height": height})
     FakeCluster("raft-log-repair").open(page, site, t_ns=3_000_000_000)
     told = page.get_by_role("list", name="Logs", include_hidden=True)
@@ -147,7 +147,7 @@ def test_an_entry_says_what_it_is_and_leads_to_its_server(page, site, width, hei
 
 
 @pytest.mark.proof
-def test_multi_paxos_shows_its_slots_by_the_same_mark(page, site):
+def test_multi_paxos_slots_use_the_same_log_view(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("multi-paxos-gap").open(page, site, t_ns=3_500_000_000)
     told = page.get_by_role("list", name="Logs", include_hidden=True)

@@ -1,4 +1,4 @@
-"""The stage of a MapReduce cluster: tasks stand in the rows of their workers, and who holds up the others is named."""
+"""The MapReduce stage: tasks appear in their workers' rows, and stragglers are named."""
 
 import pytest
 from playwright.sync_api import expect
@@ -37,14 +37,14 @@ def blank(page, site):
 
 
 def apart(a, b):
-    """Whether two boxes have nothing in common."""
+    """Whether two boxes do not overlap."""
     beside = a["x"] + a["width"] <= b["x"] or b["x"] + b["width"] <= a["x"]
     return beside or a["y"] + a["height"] <= b["y"] or b["y"] + b["height"] <= a["y"]
 
 
 @pytest.mark.parametrize("size", [(1040, 600), (366, 480)])
 @pytest.mark.parametrize("workers", [2, 6, 16])
-def test_every_worker_has_a_row_and_nothing_covers_anything(blank, workers, size):
+def test_every_worker_has_a_row_without_overlaps(blank, workers, size):
     plan = blank.evaluate(PLACED, [workers, *size])
     boxes = [*plan["boxes"], plan["chart"]]
     assert all(apart(a, b) for place, a in enumerate(boxes) for b in boxes[:place])
@@ -57,7 +57,7 @@ def test_a_thousand_workers_have_no_rows(blank):
     assert blank.evaluate(PLACED, [1000, 1040, 600]) is None
 
 
-def test_attempts_of_one_worker_that_overlap_stand_side_by_side(blank):
+def test_concurrent_attempts_of_a_worker_get_separate_lines(blank):
     def attempt(name, since, until, worker="worker-0"):
         return {"attempt": name, "worker": worker, "since_ns": since, "until": until}
 
@@ -68,7 +68,7 @@ def test_attempts_of_one_worker_that_overlap_stand_side_by_side(blank):
     assert told["span"] == 45_000_000_000
 
 
-def test_a_link_to_a_moment_shows_the_bars_also_after_a_resize(page, site):
+def test_deep_link_shows_task_bars_before_and_after_resize(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("mapreduce-slow-disk").open(page, site, t_ns=30_300_000_000)
     expect(page.locator(".lane-headline")).to_contain_text("24 of 24")
@@ -77,7 +77,7 @@ def test_a_link_to_a_moment_shows_the_bars_also_after_a_resize(page, site):
         assert page.evaluate(BLUE_SHARE) > 0.03, "24 finished maps"
 
 
-def test_the_headline_says_how_far_the_job_is_and_for_whom_it_waits(page, site):
+def test_headline_shows_job_progress_and_stragglers(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("mapreduce-slow-disk").open(page, site, t_ns=35_000_000_000)
     headline = page.locator(".lane-headline")

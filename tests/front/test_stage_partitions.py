@@ -1,4 +1,4 @@
-"""The stage of a replicated log: partitions with their replicas, records, marks and readers."""
+"""The stage of a replicated log: partitions with their replicas, records, high watermarks and consumers."""
 
 import pytest
 from playwright.sync_api import expect
@@ -28,19 +28,19 @@ def nodes(position=1, **state):
         {"id": "consumer-4", "role": "consumer", "state": "up", "fields": {"positions": {"t0-0": position}}}]
 
 
-def test_a_partition_is_told_by_its_leader_and_its_readers(ask):
+def test_partition_state_comes_from_leader_and_consumers(ask):
     (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes())
     assert (partition["leader"], partition["mark"], partition["end"], partition["lag"]) == (0, 3, 4, 2)
     assert partition["readers"] == [{"id": "consumer-4", "number": 4, "at": 1}]
 
 
-def test_a_partition_that_nobody_leads_shows_the_longest_log_that_is_left(ask):
+def test_leaderless_partition_shows_longest_remaining_log(ask):
     (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes(leader=None, isr=[]))
     assert partition["leader"] is None and partition["end"] == 4
     assert "no leader" in ask("systems/replicated_log/marks.js", "partitionText", partition)
 
 
-def test_a_log_of_which_everything_was_old_is_empty_at_its_end(ask):
+def test_fully_expired_log_starts_at_its_end_offset(ask):
     there = nodes(position=3, replicas=[3, 0, 1], adding=[3], removing=[0, 1])
     there[1]["fields"]["logs"]["t0-0"] = []
     (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", there)
@@ -52,7 +52,7 @@ def test_the_headline_shows_the_gauges_and_leaves_out_unknown_ones(ask):
     assert {row["key"]: row["value"] for row in rows} == {"under_replicated": "1", "lag": "2"}
 
 
-def test_where_there_are_too_many_those_in_trouble_are_shown(ask):
+def test_unhealthy_partitions_are_shown_when_not_all_fit(ask):
     all_well = [{"name": f"t0-{nth}", "leader": 0, "isr": [0, 1], "replicas": [0, 1], "lag": nth} for nth in range(100)]
     all_well[7]["leader"] = None
     all_well[3]["isr"] = [0]
@@ -82,7 +82,7 @@ def test_a_phone_shows_partitions_and_nodes_with_their_names(ask, page, height, 
     assert all(box["width"] >= 56 and box["height"] >= 26 and box["y"] + box["height"] <= boxes[1] for box in boxes[0])
 
 
-def test_the_card_of_a_broker_names_its_partitions_and_after_a_crash_those_on_its_disk(ask):
+def test_broker_card_lists_led_partitions_and_on_disk_logs_after_crash(ask):
     fields = {"standing": "leaving", "leads": {"t0-0": 0, "__consumer_offsets-3": 0}, "groups": {"group-0": {}},
               "logs": {"t0-0": [], "t0-1": []}}
     up = ask(ENTRY, "plainNode", {"role": "broker", "state": "up", "fields": fields, "durable": {"directory": 1}})
@@ -91,7 +91,7 @@ def test_the_card_of_a_broker_names_its_partitions_and_after_a_crash_those_on_it
     assert down["durable"] == {"logs": ["t0-0", "t0-1"]} and "standing" not in down["fields"]
 
 
-def test_the_offset_where_a_row_begins_leaves_room_for_a_reader_that_is_behind(page, ask):
+def test_start_offset_label_does_not_overlap_lagging_consumer(page, ask):
     partition = {"name": "t0-0", "leader": 0, "epoch": 0, "replicas": [0], "isr": [0], "elr": [], "start": 40, "end": 42, "mark": 42,
                  "lag": 30, "batches": [{"base": 40, "records": 2, "epoch": 0, "kind": ""}], "readers": [{"number": 7, "at": 12}]}
     found = page.evaluate("""async (one) => {
@@ -107,7 +107,7 @@ def test_the_offset_where_a_row_begins_leaves_room_for_a_reader_that_is_behind(p
     assert found["7"][1] < found["… 40"][0]
 
 
-def test_the_stage_counts_partitions_that_are_not_well_and_tells_one_under_the_pointer(page, site):
+def test_headline_counts_offline_partitions(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeCluster("log-last-replica").open(page, site, t_ns=7_000_000_000)
     line = page.locator(".lane-headline")

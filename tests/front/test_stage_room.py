@@ -1,4 +1,6 @@
-"""The picture has the room between the verdict strip and the transport bar; title and tabs share a row; charts have their tab."""
+"""Stage layout: the canvas fills the space between the verdict strip and the transport bar, title and tabs share a row, and charts have
+their own tab.
+"""
 
 import pytest
 from playwright.sync_api import expect
@@ -11,7 +13,7 @@ TWO = [("Slow", PLAIN | {"slow": [(2, 0, 3, 5.0)]}), ("Even", PLAIN)]
 
 @pytest.fixture
 def stage(page, site):
-    """Opens a stage in a window of some size; every console error fails the test."""
+    """Open a stage in a window of the given size. Any console error fails the test."""
 
     def open_stage(width, height, lanes=TWO[:1]):
         page.set_viewport_size({"width": width, "height": height})
@@ -23,7 +25,7 @@ def stage(page, site):
 
 
 def edges(page, selector):
-    """(top, bottom) of the first thing that is found."""
+    """(top, bottom) of the first matching element."""
     box = page.locator(selector).first.bounding_box()
     return box["y"], box["y"] + box["height"]
 
@@ -31,7 +33,7 @@ def edges(page, selector):
 @pytest.mark.proof
 @pytest.mark.parametrize("lanes", [TWO[:1], TWO], ids=["run", "comparison"])
 @pytest.mark.parametrize("size", [(1440, 900), (1920, 1080), (1200, 700)])
-def test_the_picture_reaches_from_the_verdict_to_the_transport_bar(stage, size, lanes):
+def test_canvas_fills_space_between_verdict_and_transport_bar(stage, size, lanes):
     page = stage(*size, lanes)
     top, bottom = edges(page, ".lane")
     assert top - edges(page, ".verdict-strip")[1] <= 16 and edges(page, ".transport")[0] - bottom <= 16
@@ -39,7 +41,7 @@ def test_the_picture_reaches_from_the_verdict_to_the_transport_bar(stage, size, 
 
 
 @pytest.mark.proof
-def test_charts_are_found_on_their_tab_alone(stage):
+def test_charts_appear_only_on_their_tab(stage):
     page = stage(1440, 900)
     expect(page.locator(".chart")).to_have_count(0)
     page.keyboard.press("2")
@@ -49,7 +51,7 @@ def test_charts_are_found_on_their_tab_alone(stage):
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("width", "shared"), [(1440, True), (900, False), (390, False)])
-def test_title_and_tabs_share_a_row_where_there_is_room(stage, width, shared):
+def test_title_and_tabs_share_a_row_on_wide_screens(stage, width, shared):
     page = stage(width, 844)
     assert (edges(page, ".tabs")[0] < edges(page, ".trail h1")[1]) is shared
     assert edges(page, ".stage-tools")[0] < edges(page, ".trail h1")[1]
@@ -62,7 +64,7 @@ ARRANGED = """async ([width, height, cards]) => {
 }"""
 
 
-def test_cards_are_larger_where_there_is_room_and_as_ever_on_a_phone(page, site):
+def test_cards_scale_up_on_large_screens_but_not_on_phones(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     cards = {"server": ["term", "commit_index", "log"]}
     phone, laptop, hall = (page.evaluate(ARRANGED, [*size, cards]) for size in ((364, 312), (1074, 595), (1554, 775)))
@@ -74,7 +76,7 @@ def test_cards_are_larger_where_there_is_room_and_as_ever_on_a_phone(page, site)
 
 
 @pytest.mark.proof
-def test_nothing_below_the_window_lets_the_stage_scroll_away(stage):
+def test_stage_does_not_overflow_a_short_window(stage):
     page = stage(1440, 420)
     assert page.evaluate("document.documentElement.scrollHeight - innerHeight") == 0
     before_the_first_drawing = """() => {

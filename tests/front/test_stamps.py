@@ -1,4 +1,4 @@
-"""Instances that are copied from a stamp, and dots that are sprayed, look as those that are painted."""
+"""Instances copied from the sprite cache and dots batched by Spray look the same as when drawn directly."""
 
 COMPARED = """async (ratio) => {
     const { SpriteCache } = await import("/static/distviz/systems/architecture/sprite_cache.js");
@@ -45,13 +45,13 @@ SPRAYED = """async (ratio) => {
 }"""
 
 
-def test_each_look_of_an_instance_has_one_stamp_whose_copies_look_as_painted_on_any_screen(page, site):
+def test_cached_sprites_match_direct_drawing_at_any_pixel_ratio(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     for ratio in (1, 1.25, 2):
         assert page.evaluate(COMPARED, ratio) == {"stamps": 7, "unlike": 0}
 
 
-def test_sprayed_dots_look_as_painted_ones_also_at_the_border_and_nothing_stays_of_the_frame_before(page, site):
+def test_batched_dots_match_direct_drawing_and_clear_previous_frame(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     for ratio in (1, 2):
-        assert page.evaluate(SPRAYED, ratio) < 48  # of 255: edges are smoothed in another way
+        assert page.evaluate(SPRAYED, ratio) < 48  # out of 255: the antialiasing differs

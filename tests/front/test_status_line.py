@@ -1,4 +1,4 @@
-"""The status line leads with the worst fact: checked at many moments against a naive reading of the trace."""
+"""The status line reports the worst condition first. It is checked at many times against a naive reading of the trace."""
 
 import re
 import zlib
@@ -19,7 +19,9 @@ MOMENTS = 60
 
 
 def audit(page, run: Recorded) -> Counter:
-    """Compare tone and figures of the loaded run with the rows; returns how often each reason and how many figures were checked."""
+    """Compare the status line's severity and figures with the trace rows of the loaded run. Return the number of checks per reason and the
+    number of figures checked.
+    """
     reader, checked, wrong = Reader(run), Counter(), []
     times = [run.run["duration_ns"] * (2 * step + 1) // (2 * MOMENTS) + 12_345 for step in range(MOMENTS)]
     for t_ns, line in zip(times, lines(page, times), strict=True):
@@ -37,7 +39,7 @@ def audit(page, run: Recorded) -> Counter:
 
 @pytest.mark.quick_rows("hung database", "dead letters", "livelock")
 @pytest.mark.parametrize("name", CASES)
-def test_the_line_names_the_worst_fact_and_its_cause(page, site, name):
+def test_status_names_worst_condition_and_its_cause(page, site, name):
     document, at_s, tone, pattern = CASES[name]
     run = recorded(document)
     load(page, site, run)
@@ -48,7 +50,7 @@ def test_the_line_names_the_worst_fact_and_its_cause(page, site, name):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", library.builtin())
-def test_the_line_agrees_with_the_trace_of_a_built_in_scenario(page, site, key):
+def test_status_matches_trace_of_built_in_scenario(page, site, key):
     run = recorded(key)
     load(page, site, run)
     audit(page, run)
@@ -56,14 +58,14 @@ def test_the_line_agrees_with_the_trace_of_a_built_in_scenario(page, site, key):
 
 @pytest.mark.quick_rows("livelock")
 @pytest.mark.parametrize("name", ["livelock", "no quorum", "store without replicas"])
-def test_a_custom_system_gets_an_outage_from_its_operations_alone(page, site, name):
+def test_custom_system_outage_is_detected_from_operations(page, site, name):
     run = recorded(CASES[name][0])
     load(page, site, run, own=False)
     early, late = lines(page, [S // 10, run.run["duration_ns"] - 1])
     assert (early["tone"], late["tone"]) == (BLUE, RED) and late["words"].startswith("Outage: no operation has succeeded"), late
 
 
-def test_the_audit_notices_a_false_tone_and_a_false_figure():
+def test_audit_detects_wrong_severity_and_wrong_figures():
     reader = Reader(recorded(CASES["hung database"][0]))
     assert [allowed(reader, reader.state(at_s * S))[0] for at_s in (4, 15)] == [{BLUE}, {RED}]
     claims = "Outage: no request has succeeded for 3 s; 7 requests are queued at db; app-0 is down."
@@ -72,7 +74,7 @@ def test_the_audit_notices_a_false_tone_and_a_false_figure():
 
 @pytest.mark.proof
 @pytest.mark.parametrize("errors", [0.01, 0.5])
-def test_a_failure_rate_at_a_threshold_does_not_make_the_line_flicker(page, site, errors):
+def test_status_does_not_flap_at_a_failure_rate_threshold(page, site, errors):
     document = CASES["errors"][0]
     users, app = document["config"]["parts"]
     parts = [users | {"arrivals": {"law": "poisson", "rate_per_s": 400}}, app | {"endpoints": [app["endpoints"][0] | {"errors": errors}]}]
@@ -97,14 +99,14 @@ def older(run: Recorded) -> Recorded:
     ("dead letters", "Dead letters: at least "), ("database behind threads", "Overload: db is saturated; "),
     ("SYN flood", "the SYN backlog of front door is full"), ("function at its limit", "resize is throttling calls")],
     ids=["dead letters", "database behind threads", "SYN flood", "function at its limit"])
-def test_a_run_of_an_older_engine_gets_a_true_line(page, site, name, said):
+def test_status_is_correct_for_older_engine_run(page, site, name, said):
     document, at_s, tone, _pattern = CASES[name]
     load(page, site, older(recorded(document)))
     (line,) = lines(page, [at_s * S])
     assert said in line["words"] and line["tone"] == tone, line
 
 
-def test_segments_that_have_not_arrived_are_not_taken_for_an_outage(page, site):
+def test_missing_segments_are_not_reported_as_an_outage(page, site):
     run = recorded(scenario("raft", 4, {"servers": 3}))
     arrived = [b"" if 10 <= number < len(run.payloads) - 1 else payload for number, payload in enumerate(run.payloads)]
     load(page, site, Recorded(run.run, arrived))
@@ -112,7 +114,7 @@ def test_segments_that_have_not_arrived_are_not_taken_for_an_outage(page, site):
 
 
 @pytest.mark.proof
-def test_the_worst_lane_leads_a_comparison(page, site):
+def test_comparison_shows_worst_lane_first(page, site):
     load(page, site, recorded(scenario("raft", 4, {"servers": 3})), recorded(CASES["no quorum"][0]))
     before, after = lines(page, [9 * S // 10, 3 * S])
     assert before["tone"] == BLUE and before["words"].startswith("All runs are healthy.")
@@ -120,7 +122,7 @@ def test_the_worst_lane_leads_a_comparison(page, site):
     assert re.fullmatch(r"Healthy in “A”\. Successful operations so far: \d+ in “A”, \d+ in “B”\.", after["more"])
 
 
-def test_the_stage_a_screen_reader_and_results_lead_with_an_outage_and_the_next_step_undoes_it(page, site):
+def test_outage_shows_in_status_live_region_and_results_with_restart_button(page, site):
     fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(1, "server-0", "server-1")))
     fake.open(page, site, t_ns=3 * S)
     strip = page.get_by_role("group", name="Current status")
@@ -133,7 +135,7 @@ def test_the_stage_a_screen_reader_and_results_lead_with_an_outage_and_the_next_
     assert {"kind": "restart", "target": "server-0"}.items() <= fake.acts()[0].items()
 
 
-def test_there_is_no_verdict_until_the_past_has_arrived(page, site):
+def test_no_verdict_until_earlier_segments_are_loaded(page, site):
     fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(1, "server-0", "server-1")))
     send, late = fake.send, []
     fake.send = lambda socket, run, number: late.append((socket, run, number)) if number == 5 else send(socket, run, number)
@@ -147,7 +149,7 @@ def test_there_is_no_verdict_until_the_past_has_arrived(page, site):
 
 
 @pytest.mark.proof
-def test_the_timeline_draws_nothing_across_a_segment_that_has_not_arrived(page, site):
+def test_timeline_leaves_a_gap_for_a_missing_segment(page, site):
     fake = FakeCluster(scenario("raft", 4, {"servers": 3}, *crash(1, "server-0")))
     send, late, run = fake.send, [], fake.first[0]
     fake.send = lambda socket, run, number: late.append((socket, run, number)) if number == 8 else send(socket, run, number)
@@ -166,7 +168,7 @@ def test_the_timeline_draws_nothing_across_a_segment_that_has_not_arrived(page, 
 
 
 @pytest.mark.proof
-def test_a_dead_consumer_is_to_be_restarted(page, site):
+def test_dead_consumer_suggests_restart(page, site):
     load(page, site, recorded(CASES["one consumer"][0]))
     before, after = lines(page, [7 * S, 25 * S])
     assert (before["leader"], after["leader"], after["remedy"]) == (None, None, "Restart consumer-1")
@@ -186,7 +188,7 @@ def test_results_of_a_comparison_open_with_its_outage(page, site):
     ("raft", 3, {}), ("raft", 3, {"servers": 7}), ("multi_paxos", 5, {}), ("multi_paxos", 5, {"servers": 7}), ("paxos", 5, {}),
     ("two_phase_commit", 4, {}), ("replicated_store", 4, {}), ("replicated_log", 10, {"consumers": {"count": 2, "protocol": "classic"}}),
     ("sharded_files", 30, {}), ("edge", 60, {}), ("federated_learning", 5, {}), ("load_balancer", 20, {}), ("architecture", 10, {})])
-def test_a_system_at_its_defaults_is_never_called_unhealthy(page, site, system, duration_s, config, seed):
+def test_default_config_is_never_reported_unhealthy(page, site, system, duration_s, config, seed):
     load(page, site, recorded(scenario(system, duration_s, config) | {"seed": seed}))
     said = lines(page, [duration_s * S * step // 200 for step in range(200)])
     assert [line["words"] for line in said if line["tone"] != BLUE][:3] == []
@@ -197,7 +199,7 @@ def test_a_system_at_its_defaults_is_never_called_unhealthy(page, site, system, 
 @pytest.mark.parametrize(("system", "duration_s"), [
     ("raft", 6), ("multi_paxos", 8), ("paxos", 6), ("two_phase_commit", 6), ("replicated_store", 6), ("replicated_log", 15),
     ("sharded_files", 40), ("map_reduce", 40), ("edge", 60), ("federated_learning", 8), ("architecture", 10)])
-def test_the_line_agrees_with_the_trace_under_random_faults(page, site, system, duration_s, seed):
+def test_status_matches_trace_under_random_faults(page, site, system, duration_s, seed):
     nemesis = {"rate_per_s": 8 / duration_s, "mean_duration_ms": 200 * duration_s, "spare": "nobody"}
     run = recorded(scenario(system, duration_s, {"nemesis": nemesis}) | {"seed": seed})
     load(page, site, run)

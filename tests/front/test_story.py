@@ -1,4 +1,4 @@
-"""The story beside the stage: beats that are played to, a last one that is done, and where another story begins."""
+"""The story panel beside the stage: playback to each beat, the action of the last beat, and branches that leave the story."""
 
 import pytest
 from playwright.sync_api import expect
@@ -21,7 +21,7 @@ def beats(turn):
 
 @pytest.fixture
 def stage(page, site):
-    """Opens a stage with a story that ends with this turn; the fake server behind it."""
+    """Open a stage with a story that ends with the given turn, and return its fake server."""
     page.set_viewport_size({"width": 1440, "height": 900})
 
     def open_stage(turn=CRASH, t_ns=0, **run):
@@ -43,7 +43,7 @@ def present(page):
 
 
 @pytest.mark.proof
-def test_a_story_is_played_beat_by_beat_until_the_viewer_has_done_the_last_one(page, stage):
+def test_story_plays_beat_by_beat_and_ends_with_an_action(page, stage):
     fake = stage()
     panel = page.get_by_role("region", name="What is happening")
     expect(panel.get_by_role("listitem")).to_have_count(3)
@@ -62,7 +62,7 @@ def test_a_story_is_played_beat_by_beat_until_the_viewer_has_done_the_last_one(p
     expect(panel.get_by_role("button", name="Crash server-2")).to_be_visible()
 
 
-def test_next_pressed_on_the_way_goes_there_at_once(page, stage):
+def test_next_during_playback_skips_to_the_beat(page, stage):
     stage()
     page.get_by_role("combobox", name="Speed").select_option("0.001")
     page.keyboard.press("t")
@@ -76,7 +76,7 @@ def test_next_pressed_on_the_way_goes_there_at_once(page, stage):
 
 
 @pytest.mark.proof
-def test_who_wants_little_motion_is_taken_to_the_next_beat(page, stage):
+def test_reduced_motion_jumps_to_the_next_beat(page, stage):
     page.emulate_media(reduced_motion="reduce")
     stage()
     next_button(page).click()
@@ -85,7 +85,7 @@ def test_who_wants_little_motion_is_taken_to_the_next_beat(page, stage):
 
 
 @pytest.mark.proof
-def test_a_pause_ends_the_way_to_the_next_beat(page, stage):
+def test_pause_cancels_playback_to_next_beat(page, stage):
     stage()
     page.get_by_role("combobox", name="Speed").select_option("0.001")
     next_button(page).click()
@@ -102,7 +102,7 @@ def test_beats_are_marks_on_the_scrubber(page, stage):
     expect(page.locator(".transport-now")).to_have_text("1.000 s")
 
 
-def test_the_last_beat_may_send_the_viewer_back_and_then_tells_no_more_than_is_true(page, stage):
+def test_last_beat_with_earlier_action_hides_invalidated_beats(page, stage):
     fake = stage(CRASH | {"action": CRASH["action"] | {"at_ns": S // 2 + S // 4}}, t_ns=2 * S)
     page.get_by_role("button", name="Crash server-2").click()
     assert fake.asked_for(do="act")[0]["at_ns"] == S // 2 + S // 4
@@ -113,7 +113,7 @@ def test_the_last_beat_may_send_the_viewer_back_and_then_tells_no_more_than_is_t
 
 
 @pytest.mark.proof
-def test_who_does_something_else_begins_a_story_of_their_own(page, stage):
+def test_other_action_branches_off_the_story(page, stage):
     crash = {"at_ns": S, "kind": "crash", "target": "server-1", "params": {}}
     stage(t_ns=2 * S, parent="1", branch_at_ns=S, journal=[crash])
     panel = page.get_by_role("region", name="What is happening")
@@ -143,7 +143,7 @@ def test_a_phone_shows_one_beat_at_a_time(page, stage):
 
 
 @pytest.mark.proof
-def test_where_no_story_is_told_it_is_said_what_to_look_for(page, site):
+def test_run_without_story_shows_what_to_look_for(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     FakeStage([("", PLAIN)]).open(page, site, t_ns=S)
     expect(page.get_by_text("The queue of server-3 grows.")).to_be_visible()

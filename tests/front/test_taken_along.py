@@ -1,4 +1,4 @@
-"""A moment as an SVG, and a stretch of the run as an animated GIF: made on the stage, read by others."""
+"""Export from the stage: a snapshot as SVG and a time range as an animated GIF, both checked with independent parsers."""
 
 import base64
 import xml.etree.ElementTree as xml
@@ -38,7 +38,7 @@ FRAMES = """async (text) => {
 
 @pytest.fixture
 def stage(page, site):
-    """Opens a stage at a moment."""
+    """Open a stage at the given time."""
     def opened(fake, t_ns=1_200_000_000):
         page.set_viewport_size({"width": 1440, "height": 900})
         fake.open(page, site, t_ns=t_ns)
@@ -50,7 +50,7 @@ def stage(page, site):
 
 
 def asked(page, words):
-    """Find a command in the palette and do it."""
+    """Find a command in the palette and run it."""
     page.keyboard.press("Control+k")
     page.get_by_role("combobox", name="Find a command").fill(words)
     page.keyboard.press("Enter")
@@ -67,7 +67,7 @@ def texts(root: xml.Element) -> list[str]:
     return [element.text for element in root.iter(f"{SVG}text") if element.get("aria-hidden") != "true"]
 
 
-def test_a_moment_is_an_svg_with_its_texts_as_texts(stage):
+def test_svg_export_keeps_text_as_text_elements(stage):
     page = stage(FakeStage(LANES))
     root = saved_svg(page)
     found = texts(root)
@@ -86,14 +86,14 @@ def test_the_svg_of_a_protocol_names_its_nodes(stage, key):
     assert all(node in named or node.rpartition("-")[2] in named for node in nodes)
 
 
-def test_the_diagram_is_saved_where_it_is_open(stage):
+def test_space_time_tab_exports_its_diagram(stage):
     page = stage(FakeCluster(RAFT))
     page.get_by_role("tab", name="Space-time").click()
     expect(page.locator(".spacetime-canvas")).to_be_visible()
     assert "Space-time diagram" in saved_svg(page).findtext(f"{SVG}desc")
 
 
-def test_a_stretch_is_an_animation_of_the_asked_length_whose_pictures_differ(stage):
+def test_gif_export_has_requested_length_and_distinct_frames(stage):
     page = stage(FakeStage([("", SERVERS)]))
     asked(page, "clip (GIF)")
     dialog = page.get_by_role("dialog", name="Export a clip")
@@ -114,7 +114,7 @@ def test_a_stretch_is_an_animation_of_the_asked_length_whose_pictures_differ(sta
 
 
 @pytest.mark.proof
-def test_what_cannot_be_drawn_is_said_in_the_dialog(stage):
+def test_too_long_clip_shows_error_in_dialog(stage):
     page = stage(FakeStage([("", SERVERS)]))
     asked(page, "clip (GIF)")
     dialog = page.get_by_role("dialog", name="Export a clip")

@@ -1,4 +1,4 @@
-"""The time line: one curve behind it, and a part of the run that can be looked at closer."""
+"""The timeline: its background curve and zooming."""
 
 import re
 
@@ -39,7 +39,7 @@ def click_at(page, share):
 
 
 def place(page, selector):
-    """Where the left edge of something stands on the time line, from 0 to 1."""
+    """The position of an element's left edge on the timeline, from 0 to 1."""
     box, of = page.locator(selector).bounding_box(), track(page).bounding_box()
     return (box["x"] - of["x"]) / of["width"]
 
@@ -48,7 +48,7 @@ def length(part):
     return part["until_ns"] - part["from_ns"]
 
 
-def test_a_part_never_leaves_the_run_and_keeps_the_moment_that_is_looked_at_in_its_place(page, site):
+def test_zoom_stays_within_run_and_keeps_its_anchor(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     ask = lambda *given: page.evaluate(ASK, list(given))  # noqa: E731
     whole = ask("wholeOf", 1000)
@@ -64,10 +64,10 @@ def test_a_part_never_leaves_the_run_and_keeps_the_moment_that_is_looked_at_in_i
 
 
 @pytest.mark.proof
-def test_the_number_that_matters_most_is_named_and_told_at_the_cursor(stage):
+def test_key_metric_is_labelled_and_shows_value_at_cursor(stage):
     page = stage()
     key = page.locator(".transport-key")
-    expect(key).to_have_text(re.compile(r"^Queued requests\s+[1-9]\d*\s*$"))  # before the run is there: 0
+    expect(key).to_have_text(re.compile(r"^Queued requests\s+[1-9]\d*\s*$"))  # 0 until the run has loaded
     waiting = key.locator("b").inner_text()
     row = page.locator(".facts").get_by_role("row", name=re.compile("^waiting ")).first
     expect(row).to_have_accessible_name(re.compile(rf"\b{waiting}$"))
@@ -75,7 +75,7 @@ def test_the_number_that_matters_most_is_named_and_told_at_the_cursor(stage):
 
 
 @pytest.mark.proof
-def test_a_protocol_shows_the_first_of_its_own_measures(page, site):
+def test_protocol_shows_its_first_metric(page, site):
     FakeCluster("raft-first-election").open(page, site, t_ns=4_050_000_000)  # the leader crashed at 4 s
     expect(page.locator(".transport-key")).to_have_text("Leaders 0")
     page.keyboard.press("End")
@@ -90,14 +90,14 @@ def test_the_curve_is_drawn_for_each_lane(stage):
     assert slow > even
 
 
-def test_keys_come_closer_and_lead_back_and_marks_follow(stage):
+def test_keys_zoom_and_reset_and_markers_follow(stage):
     page = stage()
     marks = page.locator(".story-mark")
     expect(marks).to_have_count(3)
     page.keyboard.press("m")
     expect(marks).to_have_text(["2The queue grows"])
     assert place(page, ".story-mark") == pytest.approx((2.5 - 1.5) / 3, abs=0.01)
-    expect(page.locator(".timeline-mark")).to_have_count(0)  # the Actions at 0 s and 5 s
+    expect(page.locator(".timeline-mark")).to_have_count(0)  # the actions at 0 s and 5 s are out of view
     expect(click_at(page, 0.75)).to_have_text("3.750 s")
     page.keyboard.press("0")
     expect(marks).to_have_count(3)
@@ -108,7 +108,7 @@ def test_keys_come_closer_and_lead_back_and_marks_follow(stage):
 
 
 @pytest.mark.proof
-def test_the_wheel_comes_closer_to_what_it_is_over(stage):
+def test_wheel_zooms_around_the_pointer(stage):
     page = stage()
     expect(click_at(page, 0.25)).to_have_text("1.500 s")
     page.mouse.wheel(0, -500)
@@ -126,7 +126,7 @@ PRESSED = """([key, time]) => {
 
 
 @pytest.mark.proof
-def test_the_cursor_stays_in_view_wherever_it_goes(stage):
+def test_cursor_stays_in_view_when_zoomed(stage):
     page = stage()
     for _ in range(4):
         page.keyboard.press("m")
@@ -139,7 +139,7 @@ def test_the_cursor_stays_in_view_wherever_it_goes(stage):
     expect(page.get_by_role("button", name="Whole run")).to_be_visible()
 
 
-def test_two_fingers_come_closer_on_a_phone_and_leave_the_cursor_where_it_is(stage):
+def test_pinch_zooms_without_moving_the_cursor(stage):
     page = stage(390, 844)
     box = track(page).bounding_box()
     hands = page.context.new_cdp_session(page)
@@ -157,7 +157,7 @@ def test_two_fingers_come_closer_on_a_phone_and_leave_the_cursor_where_it_is(sta
     expect(page.locator(".story-mark")).to_have_count(3)
 
 
-def test_the_help_names_the_keys(stage):
+def test_help_lists_zoom_keys(stage):
     page = stage()
     page.keyboard.press("?")
     keys = page.locator(".help-keys")

@@ -1,4 +1,4 @@
-"""Trouble is large on the picture: queues as heaps of dots, and nodes that are slow, down, in doubt, or lead."""
+"""Problems stand out on the canvas: queues as heaps of dots, and nodes that are slow, down, in doubt or the leader."""
 
 import pytest
 
@@ -28,12 +28,12 @@ BOX = {"x": 0, "y": 0, "width": 240, "height": 60}
 
 @pytest.fixture
 def drawn(page, site):
-    """What a mark paints into a box: {dots: their sizes, texts, widest: line}."""
+    """What a mark draws in a box: {dots: their radii, texts, widest: the largest line width}."""
     page.goto(f"{site}/tests/front/charts/blank.html")
     return lambda *asked: page.evaluate(DRAWN, list(asked))
 
 
-def test_a_queue_is_a_dot_for_each_request_and_dots_never_shrink(drawn):
+def test_queue_draws_one_fixed_size_dot_per_request(drawn):
     few, many, more = (drawn("marks/queue", "queueHeap", BOX, [length, False])["dots"] for length in (3, 193, 5000))
     assert (len(few), len(many)) == (3, 193) and len(more) > 193
     assert len({*few, *many, *more}) == 1
@@ -41,7 +41,7 @@ def test_a_queue_is_a_dot_for_each_request_and_dots_never_shrink(drawn):
 
 @pytest.mark.parametrize(("changes", "word"), [
     ({"speed": 0.2}, "÷5"), ({"slow": 3}, "÷3"), ({"state": "down", "known_down": True}, "crashed")])
-def test_a_server_in_trouble_has_a_thick_edge_and_says_why(drawn, changes, word):
+def test_unhealthy_server_has_thick_border_and_label(drawn, changes, word):
     views = [{"server": SERVER | override, "queue": 0, "busy": 0, "scale": 1} for override in ({}, changes)]
     calm, ill = (drawn("systems/load_balancer/marks/server", "drawServer", BOX, ["card", view]) for view in views)
     assert calm["widest"] <= 1 < 2 <= ill["widest"]
@@ -49,7 +49,7 @@ def test_a_server_in_trouble_has_a_thick_edge_and_says_why(drawn, changes, word)
 
 
 @pytest.mark.parametrize(("changes", "word"), [({"fields": {"in_doubt": {"a7": 5}}}, "in doubt"), ({"state": "down"}, "crashed")])
-def test_a_node_in_doubt_or_down_has_a_thick_edge_and_says_so(drawn, changes, word):
+def test_in_doubt_or_crashed_node_has_thick_border_and_label(drawn, changes, word):
     hues = {"names": [], "index": {}, "status": ["standing"], "committed": None}
     ills = {"down": ["down"]}.get(changes.get("state"), [])
     views = [{"node": NODE | override, "ills": wrong, "hues": hues, "timers": 0} for override, wrong in (({}, []), (changes, ills))]

@@ -1,4 +1,4 @@
-"""One sentence over every view that is true at the cursor, and one next step."""
+"""The verdict strip above every view: one sentence on the state at the cursor, and one suggested next step."""
 
 import re
 
@@ -21,7 +21,7 @@ def seek(page, at_s):
 
 
 @pytest.mark.proof
-def test_a_queue_that_only_grows_is_told_on_every_tab_and_the_other_choice_is_a_click_away(page, site):
+def test_overload_shows_on_every_tab_and_offers_comparison(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     fake = FakeCluster("one-slow-server")
     lanes = [{"title": title, "config": {"strategy": {"name": title.lower().replace(" ", "_")}}} for title in ("Round robin", "Peak EWMA")]
@@ -38,7 +38,7 @@ def test_a_queue_that_only_grows_is_told_on_every_tab_and_the_other_choice_is_a_
     assert asked == [{"scenario": "one-slow-server", "seed": 1, "lanes": lanes}]
 
 
-def test_a_broken_promise_is_told_from_its_moment_on_and_leads_to_its_cause(page, site):
+def test_invariant_violation_shows_once_it_occurs_and_links_to_cause(page, site):
     page.set_viewport_size({"width": 1440, "height": 900})
     fake = FakeCluster("raft-figure-8-broken", why={"event": 1, "at_ns": 0, "node": None, "slice": []})
     fake.open(page, site, t_ns=1_200_000_000)

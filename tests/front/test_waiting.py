@@ -1,4 +1,4 @@
-"""What a run waits for is said at the top of its stage."""
+"""The top of the stage shows why a queued run is waiting."""
 
 import pytest
 from playwright.sync_api import expect
@@ -11,7 +11,7 @@ from tests.front.test_stage_branches import PLAIN
 @pytest.mark.parametrize(("waits", "words", "value"), [
     ({"compiled": 0.4}, "Compiling (one-off)", "0.4"), ({}, "Waiting for a free worker", None),
     ({"unattended": True}, "No worker is responding", None)])
-def test_a_queued_run_says_what_it_waits_for(page, site, waits, words, value):
+def test_queued_run_shows_why_it_is_waiting(page, site, waits, words, value):
     FakeStage([("", PLAIN)], state="queued", **waits).open(page, site)
     bar = page.get_by_role("progressbar", name=words)
     expect(bar).to_be_visible()

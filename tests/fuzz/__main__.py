@@ -11,7 +11,7 @@ from tests.fuzz._campaign import Campaign
 
 ROOT = Path(__file__).resolve().parents[2]
 MEMORY_BYTES = 1 << 30
-"""Of address space, in addition to what the imports have taken."""
+"""The address space limit, in addition to what the imports use."""
 
 
 def main() -> int:

@@ -24,7 +24,7 @@ class TooSlow(BaseException):
 
 @contextmanager
 def cpu_limit(seconds: float) -> Iterator[None]:
-    """Raise TooSlow in the block after so much CPU time."""
+    """Raise TooSlow in the block after the given CPU time."""
     def expired(_signal: int, _frame: FrameType | None) -> None:
         raise TooSlow(f"more than {seconds:g} CPU-seconds")
 
@@ -49,7 +49,7 @@ class Campaign:
         self.executions, self.seconds = 0, 0.0
 
     def run(self, seconds: float) -> None:
-        """Fuzz for so much CPU time, or until interrupted."""
+        """Fuzz for the given CPU time, or until interrupted."""
         began = time.process_time()
         try:
             for seed in self.target.SEEDS:

@@ -38,7 +38,7 @@ TOKENS: list[bytes] = [
 
 
 def read(data: bytes) -> None:
-    """The reader refuses with a Mistake, or returns rows that are each a valid, distinct account or carry a reason."""
+    """The parser either raises Mistake or returns rows that are each a valid, distinct account or carry an error message."""
     try:
         people = parse(data)
     except Mistake as refusal:

@@ -39,7 +39,7 @@ def read(data: bytes) -> None:
 
 
 def mutate(data: bytes, rng: random.Random) -> bytes:
-    """Change one value. The result is JSON, which is YAML too; files with aliases are left to the mutation of bytes."""
+    """Change one value. The result is JSON, which is also valid YAML. Files with aliases are left to byte-level mutation."""
     if b"*" in data or len(data) > 8000:
         return data
     try:

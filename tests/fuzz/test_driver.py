@@ -37,7 +37,7 @@ def test_coverage_leads_to_a_bug_that_needs_five_mutations(tmp_path, capsys):
     assert capsys.readouterr().out.count("KeyError at test_driver.py") == 1
 
 
-def test_an_input_that_never_ends_is_a_finding(tmp_path):
+def test_infinite_loop_is_a_finding(tmp_path):
     def endless(data):
         while data:
             data = data[::-1]

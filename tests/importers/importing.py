@@ -12,7 +12,9 @@ def imported(data: bytes | str, filename: str) -> tuple[dict, tuple[str, ...]]:
 
 
 def outcome(data: bytes | str, filename: str) -> tuple[dict, tuple[str, ...]] | str:
-    """As `imported`, or the message of the refusal. Fails if the reader made a scenario that is invalid for any reason but its size."""
+    """Like `imported`, but returns the error message if the file is rejected. Fails if the importer built a scenario that is invalid for
+    any reason other than its size.
+    """
     try:
         result = imported(data, filename)
     except Mistake as refusal:

@@ -25,7 +25,7 @@ def span(id_, parent=0, service="shop", start=0, duration=10, name="get", trace=
 
 
 def word(number):
-    """A name that is not taken for an id."""
+    """A name that is not mistaken for an id."""
     return "".join("ghijklmnop"[int(digit)] for digit in str(number))
 
 
@@ -85,7 +85,7 @@ def test_a_compose_file_past_a_limit_is_refused_with_that_limit(case):
 
 
 @pytest.mark.parametrize("key", ["!reset []", "!reset {}", "[b]"])
-def test_a_key_that_is_no_scalar_is_refused_with_its_line(key):
+def test_non_scalar_key_is_rejected_with_line_number(key):
     assert outcome(f"services:\n  a: {{image: a, {key}}}", "compose.yaml") == "Invalid YAML at line 2."
 
 
@@ -93,7 +93,7 @@ def test_aliases_are_refused_before_they_are_expanded():
     assert steps_of(lambda: outcome(COMPOSE_REFUSALS["aliases in include"][0], "compose.yaml")) < 100_000
 
 
-def test_the_values_of_variables_count_as_characters():
+def test_variable_values_count_towards_size_limit():
     with pytest.raises(Mistake, match="4,000,000 characters"):
         interpolated("$A" * 100, {"A": WORDS}, str, Budget())
 
@@ -133,7 +133,7 @@ def test_four_times_the_spans_take_at_most_five_times_the_steps(shape):
 @pytest.mark.parametrize("body", [
     pytest.param(lambda at: f"extends: s{at - 1}" if at else "image: a", id="extends"),
     pytest.param(lambda at: f"image: a, links: [{', '.join(f's{n}' for n in range(at))}]", id="links")])
-def test_the_steps_for_each_byte_of_a_compose_file_do_not_grow(body):
+def test_compose_import_cost_is_linear_in_file_size(body):
     small, large = services(24, body), services(96, body)
 
     def steps(text):
@@ -148,7 +148,7 @@ def test_sizing_a_busy_service_takes_few_steps():
     assert sizing.size(499.0, 1.0).cores == 998
 
 
-def test_a_name_that_many_spans_share_is_not_copied_for_each():
+def test_shared_service_name_is_not_copied_per_span():
     spans = [{"traceID": "1", "spanID": f"{at + 1:x}", "operationName": "get", "startTime": 1, "processID": "p"} for at in range(5)]
     document, _remarks = imported(json.dumps({"spans": spans, "processes": {"p": {"serviceName": [[0] * 10_000]}}}), "t.json")
     assert document["config"]["parts"][1]["name"] == "unknown"
@@ -209,7 +209,7 @@ def test_equal_network_times_give_a_constant_delay():
         assert delay["minimum_ms"] == pytest.approx(network / 2000) and 0 <= delay["mean_ms"] < 1e-12
 
 
-def test_json_at_the_recursion_limit_raises_nothing_but_a_refusal():
+def test_json_at_recursion_limit_raises_only_validation_error():
     for depth in range(sys.getrecursionlimit() - 150, sys.getrecursionlimit()):
         with suppress(Mistake):
             imported(json.dumps([span(1, kind="deep", timestamp=None)]).replace('"deep"', "[" * depth + "]" * depth), "t.json")

@@ -1,4 +1,4 @@
-"""Any compose file or trace export gives a valid scenario or a refusal, and equivalent spellings give the same one."""
+"""Any compose file or trace export gives a valid scenario or a validation error, and equivalent inputs give the same result."""
 
 import copy
 import gzip
@@ -37,7 +37,7 @@ PIECES = st.builds(Piece, st.sampled_from(["shop", "cart", "redis", " ", "\0"]),
 
 
 def check(examples, *strategies):
-    """Decorator that runs a property at once, on the same examples every time."""
+    """Decorator that runs a property test immediately, on the same examples every time."""
     chosen = settings(max_examples=examples, deadline=None, derandomize=True, database=None, suppress_health_check=list(HealthCheck))
     return lambda function: chosen(given(*strategies)(function))()
 

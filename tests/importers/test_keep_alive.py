@@ -1,4 +1,4 @@
-"""How long idle environments are kept is compared on recorded calls of functions."""
+"""Keep-alive policies for idle serverless environments, compared on recorded invocations."""
 
 import json
 from io import BytesIO, StringIO
@@ -16,7 +16,7 @@ AZURE = Path(__file__).resolve().parents[3] / "shared/traces/AzureFunctions2021_
 
 
 def log(calls, names=("app", "func", "end_timestamp", "duration")):
-    """(function, minute of the start) of calls that take a second each."""
+    """A CSV log of invocations that take one second each, given as (function, start minute)."""
     rows = sorted((minute * 60 + 1, function) for function, minute in calls)
     return BytesIO("\n".join([",".join(names), *[f"app,{function},{end},1" for end, function in rows]]).encode())
 
@@ -26,8 +26,8 @@ def found(calls, **more):
 
 
 @pytest.mark.proof
-def test_an_environment_serves_its_own_function_alone_and_for_as_long_as_it_is_kept():
-    """One function is called every 5 minutes, another one every 15: which calls start an environment follows from that."""
+def test_environment_serves_one_function_until_keep_alive_expires():
+    """One function is called every 5 minutes and another every 15, which determines the cold starts."""
     rows = found([("often", 5 * n) for n in range(25)] + [("seldom", 15 * n + 1) for n in range(8)])
     assert {policy: row["cold"] for policy, row in rows.items() if policy != "histogram"} == {
         "none": 33, "fixed_1": 33, "fixed_10": 1 + 8, "fixed_20": 1 + 1}
@@ -36,8 +36,8 @@ def test_an_environment_serves_its_own_function_alone_and_for_as_long_as_it_is_k
     assert idle["fixed_10"] == pytest.approx(24 * 5 + 10 + 8 * 10, rel=0.02)
 
 
-def test_a_habit_is_learned_and_then_needs_little_memory():
-    """A call every 30 minutes: once five pauses are known, the environment comes back shortly before it is wanted."""
+def test_histogram_policy_prewarms_periodic_calls():
+    """One call every 30 minutes: once five idle times are known, the environment is prewarmed shortly before the next call."""
     calls = [("report", 30 * n) for n in range(100)]
     rows = found(calls, policies=("fixed_20", "histogram"))
     assert (rows["fixed_20"]["cold"], rows["histogram"]["cold"]) == (100, 1)
@@ -47,19 +47,19 @@ def test_a_habit_is_learned_and_then_needs_little_memory():
 @pytest.mark.parametrize("names", [
     ("app", "func", "end_timestamp", "duration"), ("App", "Function Name", "end time", "Duration"),
     ("HashApp", "HashFunction", "EndTimestamp", "duration_s")])
-def test_a_log_of_functions_becomes_a_scenario_of_functions_however_its_columns_are_spelled(names):
+def test_invocation_log_becomes_serverless_scenario_for_any_column_spelling(names):
     read = logs.read(log([("one", 0), ("two", 1), ("one", 2)], names), "calls")
     document = logs.replay(read)
     assert document["system"] == "architecture" and "3 real invocations of 2 functions" in document["text"]["en"]
     assert len(parse(document).lanes("en")) == 4
 
 
-def test_other_logs_still_go_to_servers():
+def test_other_logs_use_load_balancer():
     read = logs.read(BytesIO(b"time,path,duration\n1,/a,1\n2,/b,1\n3,/a,1\n"), "log")
     assert logs.replay(read)["system"] == "load_balancer"
 
 
-def test_the_command_compares_policies_on_the_trace_of_azure():
+def test_command_compares_policies_on_azure_trace():
     if not AZURE.exists():
         pytest.skip(f"the real trace {AZURE.name} is not on this machine")
     out = StringIO()

@@ -1,4 +1,4 @@
-"""An objective is met, or missed by a reason that is named, and the budget says how near it was."""
+"""An SLO is met, or missed for a stated reason. The error budget shows the margin."""
 
 import pytest
 
@@ -14,22 +14,22 @@ WITHIN = Objective(percentile=0.99, below_ms=300, failure_share=0.001)
     (RequestCounts(10_000, 9_000, 20), False, "90 % of requests succeeded within 300 ms (target: 99 %), and 0.2 % failed"),
     (RequestCounts(0, 0, 0), True, "No request has finished"),
 ])
-def test_what_is_said(found, met, words):
+def test_slo_verdict_and_message(found, met, words):
     held = judge(WITHIN, True, found)
     assert held.met is met and words in held.sentence
 
 
-def test_a_queue_that_grows_misses_every_objective():
+def test_unstable_queue_misses_slo():
     assert not judge(WITHIN, False, RequestCounts(10_000, 10_000, 0)).met
 
 
-def test_the_budget_is_what_may_go_wrong():
+def test_error_budget_consumption():
     held = judge(WITHIN, True, RequestCounts(10_000, 9_980, 5))
     assert (held.late_budget, held.failure_budget) == (pytest.approx(0.2), pytest.approx(0.5))
     assert judge(WITHIN, True, RequestCounts(10_000, 9_700, 0)).late_budget == pytest.approx(3.0), "overdrawn"
 
 
-def test_without_a_limit_only_failures_count():
+def test_no_latency_limit_counts_only_failures():
     held = judge(Objective(failure_share=0.01), True, RequestCounts(1000, 995, 5))
     assert held.met and held.late_budget is None and "0.5 % of requests failed" in held.sentence
     assert judge(Objective(failure_share=0.0), True, RequestCounts(1000, 1000, 0)).failure_budget is None, "nothing may go wrong: no budget"

@@ -1,4 +1,4 @@
-"""What a kernel is built upon: functions called by their addresses, and requests that are the same in every kernel."""
+"""Kernel building blocks: calls through function pointers, and request generation that is identical in every kernel."""
 
 import pickle
 from typing import NamedTuple
@@ -27,7 +27,7 @@ RULES = record("curved", "curve_repeat curve_each", "arrivals_key service_key")
 
 
 class State(NamedTuple):
-    """The smallest that draws requests."""
+    """The minimal state needed to generate requests."""
 
     cells: np.ndarray
     rules: np.ndarray
@@ -74,13 +74,13 @@ def called(function, name):
 
 
 def ask(s, found):
-    """Both functions of two owners, in turn."""
+    """Call both functions for two owners in turn."""
     for k in range(0, len(found), 2):
         found[k], found[k + 1] = s.named(k // 2 % 2, k), s.scaled(k // 2 % 2, k)
 
 
 def send(s, found):
-    """When requests are sent, and their work."""
+    """Fill `found` with each request's send time and service demand."""
     c = s.cells[0]
     for k in range(found.shape[1]):
         found[0, k] = next_arrival(s, c)
@@ -89,7 +89,7 @@ def send(s, found):
 
 
 @pytest.mark.proof
-def test_functions_of_several_owners_are_called_by_their_addresses():
+def test_function_pointers_dispatch_per_owner():
     state = new_state(Config(), 1)
     seen = StateView(state, FUNCTIONS)
     units = [Unit(function, signature_of(seen, name), (), called, name) for name in FUNCTIONS for function in (tenth, tripled)]
@@ -100,7 +100,7 @@ def test_functions_of_several_owners_are_called_by_their_addresses():
     assert found.tolist() == [0, 0, 106, 100, 0, 12, 118, 100]
 
 
-def test_machine_code_from_before_an_update_is_compiled_anew_where_its_classes_have_moved():
+def test_cached_kernel_is_recompiled_if_its_classes_moved():
     unit = Unit(halved, types.int64(types.int64), ())
     kept = _Cache(unit)
     kept._impl.locator.ensure_cache_path()

@@ -8,7 +8,7 @@ def scaled(value: int, factor=lambda: 2) -> int:
     return value * factor()
 
 
-def test_the_code_of_defaults_and_annotations_is_not_taken_for_the_function():
+def test_code_objects_of_defaults_and_annotations_are_skipped():
     """Both precede the function's own code: a lambda in every Python, annotations since 3.14."""
     assert specialize(scaled, ())(21) == 42
     assert interpretation._compiled(interpretation._definition(scaled), scaled).co_name == "scaled"

@@ -45,28 +45,28 @@ def test_fields_of_a_record_in_a_table_are_attributes():
         table[0].onwer = 3
 
 
-def test_an_undeclared_field_is_refused():
+def test_undeclared_field_is_rejected():
     with pytest.raises(AssertionError, match="only declared fields"):
         Worker(onwer=3)
 
 
-def test_a_field_that_numpy_would_hide_is_refused():
+def test_field_shadowed_by_numpy_is_rejected():
     with pytest.raises(AssertionError, match="would hide the field"):
         type("Heap", (Record,), {"__annotations__": {"size": int}, "size": 0})
 
 
-def test_interpreted_code_has_the_members_of_enumerations_as_literals():
+def test_enum_members_are_literals_in_interpreted_code():
     translated = Program({}, {}).translated(is_busy)
     assert (translated(7), translated(0), translated.__code__.co_names) == (True, False, ())
 
 
 @pytest.mark.proof
-def test_compiled_code_has_the_members_of_enumerations_as_integers():
+def test_enum_members_are_integers_in_compiled_code():
     busy = njit(lambda: Phase.BUSY)
     assert (busy(), busy.nopython_signatures[0].return_type) == (7, types.int64)
 
 
-def test_the_values_of_an_enumeration_are_part_of_the_cache_key():
+def test_enum_values_are_part_of_cache_key():
     def contents(busy):
         module = ModuleType("enums")
         module.Phase = IntEnum("Phase", {"IDLE": 0, "BUSY": busy})

@@ -1,4 +1,4 @@
-"""Requests all that a copy of the data offers: every GET operation and every page, for every object in it."""
+"""Requests every GET operation and every page for every object in a copy of the data."""
 
 import json
 import re
@@ -55,7 +55,7 @@ def operations(openapi: dict, known: dict[str, list[str]]) -> Iterator[tuple[str
 
 
 def pages(client, addresses: list[str]) -> dict[str, str]:
-    """{address: answer} of these pages and of what they link to, one link for each route and set of query fields."""
+    """{address: status and content type} for these pages and their links, one link per route and set of query fields."""
     said, routes = {}, {}
     for address in addresses:
         page = client.get(address)
@@ -78,7 +78,7 @@ def _told(response) -> str:
 
 
 def commands() -> dict[str, dict[str, str]]:
-    """{command of manage.py: {flag or name of an argument: how many words it takes}}, without what every command of Django takes."""
+    """{manage.py command: {flag or argument name: number of values}}, without the options common to all Django commands."""
     from django.core.management import BaseCommand, get_commands, load_command_class
 
     own = {name: load_command_class(app, name) for name, app in sorted(get_commands().items()) if str(app).startswith("simulator.")}

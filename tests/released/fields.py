@@ -1,4 +1,4 @@
-"""What an OpenAPI document promises, field by field, and what of it another one no longer does."""
+"""Compares two OpenAPI documents field by field to find breaking changes."""
 
 from collections.abc import Iterator
 
@@ -6,7 +6,7 @@ METHODS = ("get", "post", "put", "patch", "delete")
 
 
 def lost(old: dict, new: dict) -> list[str]:
-    """Routes, parameters and fields of `old` that `new` lacks, and what it asks for though `old` did not."""
+    """Routes, parameters and fields of `old` that `new` lacks, and those that only `new` requires."""
     found = []
     for path, methods in old["paths"].items():
         for method in (method for method in METHODS if method in methods):
@@ -45,13 +45,13 @@ def _missing(where: str, before: dict, now: dict) -> Iterator[str]:
 
 
 class Reader:
-    """Follows the references of one document."""
+    """Resolves the references of one OpenAPI document."""
 
     def __init__(self, document: dict):
         self._schemas = document.get("components", {}).get("schemas", {})
 
     def fields(self, body: dict) -> dict[str, tuple[set[str], bool]]:
-        """{"text/csv", "application/json results[].id", ...: (types and allowed words, whether it is required)} of a body or an answer."""
+        """{"text/csv", "application/json results[].id", ...: (types and enum values, whether required)} for a request or response body."""
         found: dict[str, tuple[set[str], bool]] = {}
         for media, content in body.get("content", {}).items():
             for name, kinds, needed in self._walk(content.get("schema", {}), media, True, ()):
@@ -60,7 +60,7 @@ class Reader:
         return found
 
     def required(self, body: dict) -> set[str]:
-        """Those of its fields that are required."""
+        """The required fields of a body."""
         return {name for name, (_kinds, needed) in self.fields(body).items() if needed}
 
     def _walk(self, schema: dict, name: str, needed: bool, inside: tuple[str, ...]) -> Iterator[tuple[str, set[str], bool]]:

@@ -1,4 +1,4 @@
-"""Writes the documents, exports and responses of a small copy, as the version at hand returns them."""
+"""Writes the documents, exports and responses of a small copy, as the current version returns them."""
 
 import json
 import zlib

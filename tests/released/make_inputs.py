@@ -8,7 +8,7 @@ def scenario(system: str, duration_s: float, **config) -> dict:
             "seed": 7, "config": config}
 
 
-# Each lasts a little more than 50 windows of a round length, the fewest that a run is cut into.
+# Each lasts just over 50 windows of a round length, the minimum number that a run is split into.
 TRAFFIC = scenario("load_balancer", 1.02, arrivals={"law": "poisson", "rate_per_s": 20}, service={"law": "exponential", "mean_ms": 20},
                    servers=[{"count": 2}])
 PAXOS = scenario("paxos", 0.51, nemesis={"rate_per_s": 20, "mean_duration_ms": 50, "faults": ["crash", "cut", "partition"]})

@@ -86,7 +86,7 @@ def extensions(files: list[Path], scratch: Path) -> Iterator[None]:
 
 @contextmanager
 def data_of(database: Path) -> Iterator[None]:
-    """Let Django work on `database` instead of that of the other tests."""
+    """Point Django at `database` instead of the test database."""
     before = connections["default"]
     settings = before.settings_dict | {"NAME": str(database)}
     connections["default"] = load_backend(settings["ENGINE"]).DatabaseWrapper(settings, "default")

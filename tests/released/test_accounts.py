@@ -24,7 +24,7 @@ def test_an_account_signs_in_with_its_password(server, name):
     assert (client.get("/admin/").status_code == 200) == (name == "admin")
 
 
-def test_a_browser_that_was_signed_in_still_is(server):
+def test_signed_in_sessions_stay_valid(server):
     sessions = {row["session_key"]: SessionStore().decode(row["session_data"]).get("_auth_user_id")
                 for row in server.release.rows("SELECT * FROM django_session")}
     signed_in = {key: user for key, user in sessions.items() if user}

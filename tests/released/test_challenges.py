@@ -1,4 +1,4 @@
-"""Challenges, assignments and hand-ins of a release keep their verdicts, and a class can go on working with them."""
+"""A release's challenges, assignments and submissions keep their verdicts and remain usable."""
 
 from uuid import UUID
 
@@ -17,7 +17,7 @@ def hand_ins(server, owner: str) -> list[dict]:
 
 
 @copies(since="fccde2f")
-def test_the_teacher_sees_every_hand_in_and_the_student_only_their_own(server):
+def test_teacher_sees_all_submissions_and_student_only_their_own(server):
     stored = server.release.rows("SELECT * FROM runs_handin ORDER BY created")
     assert sorted(row["met"] for row in stored) == [0, 1]
     shown = hand_ins(server, "teacher")
@@ -36,7 +36,7 @@ def test_stored_runs_get_the_same_verdict_again(server):
 
 
 @copies(since="fccde2f")
-def test_a_stored_assignment_takes_another_hand_in(server):
+def test_stored_assignment_accepts_new_submission(server):
     kept, student = server.release.kept, server.client("student")
     begun = post(student, f"/api/challenges/{kept['challenge']}/runs/", {"assignment": kept["assignment"]})
     made = post(student, f"/api/assignments/{kept['assignment']}/hand-ins/", {"challenge": kept["challenge"], "run": begun["id"]})

@@ -17,24 +17,24 @@ LINES = [
     "simulate --recording access.log.gz --set strategy.name=least_connections",
     "simulate one-slow-server --seed 7 --set strategy.name=peak_ewma --json",
 ]
-"""Of the released README."""
+"""Command lines from the released README."""
 
 
-def test_every_option_of_the_first_release_is_there():
+def test_first_release_options_still_exist():
     before, now = json.loads((HERE / "dea996b" / "kept.json").read_bytes())["commands"], commands()
     assert before.keys() <= now.keys()
     assert [(name, word) for name, flags in before.items() for word, words in flags.items() if now[name].get(word) != words] == []
 
 
 @copies(since="fccde2f")
-def test_every_command_and_option_of_the_help_is_there(release):
+def test_released_commands_and_options_still_exist(release):
     before = {file.stem: file.read_text(encoding="utf-8") for file in (release.folder / "help").glob("*.txt")}
     listed = listed_commands(before.pop("distviz"))
     assert "run" in listed and listed <= before.keys() and listed <= listed_commands(help_text("distviz"))
     assert {command: lost_arguments(text, help_text(command)) for command, text in before.items()} == {command: [] for command in before}
 
 
-def test_the_lines_of_the_manual_are_understood():
+def test_documented_command_lines_parse():
     for name, *words in (line.split() for line in LINES):
         assert load_command_class(get_commands()[name], name).create_parser("manage.py", name).parse_args(words)
 

@@ -1,4 +1,4 @@
-"""A database of a release opens whole: every row survives the upgrade, and every object can be read over REST and has its page."""
+"""A release's database upgrades without loss: every row survives, and every object is readable over REST and has a page."""
 
 import re
 import zlib
@@ -16,7 +16,7 @@ from tests.released.release import TABLES, VISITOR, rows
 
 LISTS = ["/", "/runs/", "/hunts/", "/experiments/", "/recordings/", "/judge/", "/compare/new/", "/challenges/"]
 REBUILT = ("django_migrations", "django_content_type", "auth_permission", "sqlite_sequence")
-"""Tables of Django and SQLite that hold nobody's work."""
+"""Django and SQLite tables that hold no user data."""
 
 SIMULATED_AGAIN = ("requests.", "messages.", "shiviz.", "chrome-trace.", "why/", "file.html")
 """Operations that simulate a run again instead of reading what is stored."""
@@ -26,7 +26,7 @@ WITH_LOGS = ["multi_paxos", "replicated_log", "two_phase_commit", "protocol-bran
 
 
 def objects(release, owner: str) -> dict[str, list[str]]:
-    """{collection: ids or keys} according to the released database; without unfinished runs and those of extensions."""
+    """{collection: ids or keys} in the released database, excluding unfinished runs and runs of extensions."""
     found = {collection: list(release.owned(owner, collection)) for collection in TABLES}
     return found | {"runs": list(release.finished_runs(owner)), "systems": ["load_balancer", "paxos"] if owner == VISITOR else []}
 
@@ -99,11 +99,11 @@ def test_the_copy_has_twelve_systems_and_both_segment_versions(release):
 
 
 @copies(since="fccde2f", large=False)
-def test_rest_responses_are_those_of_the_release(server):
+def test_rest_responses_match_release(server):
     for owner, responses in server.release.document("responses").items():
         for address, before in responses.items():
             found = differences(before, server.client(owner).get(address).json())
-            if address.startswith("/api/recordings/"):  # its document is generated on request, so those texts are the product's
+            if address.startswith("/api/recordings/"):  # its document is generated on request, so these texts come from the current code
                 found = [path for path in found if not re.match(r"document\.(title|text|watch_for)\.", path)]
             changing = ("outdated", "due") if not server.same_engine else ("due",)  # the deadline is moved when a copy is unpacked
             assert [path for path in found if path.rpartition(".")[2] not in changing] == [], address
@@ -119,7 +119,7 @@ def check_segments(server, owner: str, id: str, run: dict) -> None:
 
 @copies(quick=["fccde2f"])
 def test_segments_are_served_as_they_were_stored(server):
-    """The first and last of every run: those of a branch are its parent's and its own."""
+    """Checks the first and last segment of every run. For a branch, the first is its parent's and the last is its own."""
     for owner in server.release.owners():
         for id, run in server.release.finished_runs(owner).items():
             check_segments(server, owner, id, run)
@@ -142,20 +142,20 @@ def check_operations(server, known: dict[str, dict], wanted=lambda address: True
             if wanted(address) and (owner == VISITOR or "{" in path):
                 statuses.setdefault(path, set()).add(answer(server.client(owner), address).split()[0])
     assert {path: found for path, found in statuses.items() if found - {"200", "409"}} == {}
-    may_refuse = [] if server.same_engine else ["/api/runs/{id}/why/"]  # another engine explains only a trace that it reproduces
+    may_refuse = [] if server.same_engine else ["/api/runs/{id}/why/"]  # a different engine explains only traces that it reproduces
     assert [path for path, found in statuses.items() if "200" not in found and path not in may_refuse] == []
     assert len(statuses) > 30
 
 
 @copies(since="fccde2f", large=False)
-def test_every_operation_answers_for_one_object_of_each_kind(server):
-    """The slow ones are left to the next test and to test_exports.py."""
+def test_get_endpoints_respond_for_one_object_of_each_kind(server):
+    """The next test and test_exports.py cover the slow operations."""
     known = {owner: one_of_each(server.release, owner) for owner in server.release.owners()}
     check_operations(server, known, lambda address: address != "/api/scenarios/" and not any(name in address for name in SIMULATED_AGAIN))
 
 
 @copies(quick=[])
-def test_every_operation_answers_for_every_object(server):
+def test_get_endpoints_respond_for_every_object(server):
     """Only two runs are simulated again, and a stored run is exported in test_documents.py."""
     cheap = cheapest_runs(server.release)
     as_html = [cheap[0], *list(server.release.owned(VISITOR, "comparisons"))[:1]]
@@ -174,20 +174,20 @@ def addresses_of(known: dict[str, list[str]]) -> list[str]:
 
 
 @copies(since="fccde2f", large=False)
-def test_the_page_of_one_object_of_each_kind_opens(server):
+def test_detail_page_loads_for_each_object_kind(server):
     for owner in server.release.owners():
         for address in addresses_of(one_of_each(server.release, owner)):
             assert answer(server.client(owner), address) == "200 text/html", address
 
 
 @copies(quick=[])
-def test_every_page_opens_and_all_that_it_links_to(server):
+def test_all_pages_and_their_links_load(server):
     for owner in server.release.owners():
         answers = pages(server.client(owner), (LISTS if owner == VISITOR else ["/runs/"]) + addresses_of(objects(server.release, owner)))
         assert {link: said for link, said in answers.items() if not said.startswith("200")} == {}
 
 
 @copies(quick=[], large=False)
-def test_the_home_page_has_the_usual_questions(server):
+def test_home_page_has_default_questions(server):
     assert home_choice.choice() == home_choice.default_choice()
     assert len(server.client().get("/").context["home"]["featured"]) == len(home_choice.default_choice().featured)

@@ -1,4 +1,4 @@
-"""The documents of a release are exported as they were, and are read: runs, scenarios, diagrams, experiments and the playback."""
+"""A release's documents export unchanged and can still be read: runs, scenarios, diagrams, experiments and the playback."""
 
 import json
 import re
@@ -24,12 +24,12 @@ def check_export(server, name: str) -> None:
 
 
 @copies(quick=["dea996b"], large=False)
-def test_a_run_with_a_recording_is_exported_as_it_was(server):
+def test_export_of_run_with_recording_is_unchanged(server):
     check_export(server, "recording")
 
 
 @copies(quick=[])
-def test_every_run_is_exported_as_it_was(server):
+def test_every_run_export_is_unchanged(server):
     for name in server.release.runs:
         check_export(server, name)
 
@@ -61,12 +61,12 @@ def unshared(server):
 
 
 @copies(quick=["dea996b"], large=False)
-def test_an_imported_run_with_a_recording_ends_with_the_same_digest_or_reports_both(unshared):
+def test_imported_run_with_recording_keeps_digest_or_reports_both(unshared):
     check_import(unshared, "recording")
 
 
 @copies(quick=[])
-def test_every_imported_run_ends_with_the_same_digest_or_reports_both(unshared):
+def test_every_imported_run_keeps_digest_or_reports_both(unshared):
     for name in unshared.release.runs:
         check_import(unshared, name)
 
@@ -81,8 +81,8 @@ def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
 
 
 @copies(since="fccde2f", quick=[])
-def test_the_uploads_of_the_release_give_the_same_requests_and_components(server):
-    """What is estimated from an upload may improve, so it is not compared."""
+def test_released_uploads_yield_same_requests_and_components(server):
+    """Estimates from an upload may improve, so they are not compared."""
     def send(address: str, file) -> dict:
         return upload(server.client("student"), address, file.name, file.read_bytes())
 
@@ -117,7 +117,7 @@ def test_a_stored_scenario_can_be_changed_and_reverted(server):
 
 
 def playback_fields(content: bytes) -> set[str]:
-    """The format, and the names of all that the player in the browser finds in a playback file."""
+    """The format of a playback file and the names of all fields available to the browser's player."""
     document = playback.unpack(content)
     found = {json.dumps(document["format"]), *document}
     for lane in document["lanes"]:
@@ -129,7 +129,7 @@ def playback_fields(content: bytes) -> set[str]:
 
 
 @copies(since="fccde2f", large=False)
-def test_a_playback_is_read_and_the_current_one_has_all_its_fields(release):
+def test_released_playback_parses_and_no_field_was_removed(release):
     before = playback_fields((release.folder / "home.playback").read_bytes())
     assert {json.dumps(playback.FORMAT), "samples.t_ns"} <= before
     assert before - playback_fields(import_module("simulator.runs.management.commands.record-demonstration").FILE.read_bytes()) == set()

@@ -17,7 +17,7 @@ pytestmark = [copies(quick=()), pytest.mark.parametrize("loss", ["expired", "del
 
 @pytest.fixture
 def work(server, settings, loss) -> dict[str, list[tuple[str, str]]]:
-    """{session key: (collection, id or key) of its objects}, once no session is valid any more."""
+    """{session key: (collection, id or key) of its objects}, after invalidating all sessions."""
     settings.ALLOWED_HOSTS, settings.SECRET_KEY = ["127.0.0.1"], "not the key of the release " * 2
     if loss == "expired":
         Session.objects.update(expire_date=timezone.now())
@@ -39,7 +39,7 @@ def assert_owns(client: Client, work: list[tuple[str, str]]) -> None:
         assert client.get(PAGES[collection].format(key)).status_code == 200, (collection, key)
 
 
-def test_the_single_user_owns_it_without_a_cookie(server, settings, work):
+def test_single_user_owns_data_without_cookie(server, settings, work):
     settings.DISTVIZ_SINGLE_USER = True
     client = Client(headers={"host": "127.0.0.1"})
     assert_owns(client, [item for owned in work.values() for item in owned])
@@ -47,7 +47,7 @@ def test_the_single_user_owns_it_without_a_cookie(server, settings, work):
         assert row["id"] not in client.get("/api/runs/?limit=200").content.decode().replace("-", "")
 
 
-def test_on_a_shared_installation_only_its_cookie_owns_it(server, work):
+def test_shared_installation_requires_original_cookie(server, work):
     for session_key, owned in work.items():
         client = Client(headers={"host": "127.0.0.1"})
         client.cookies["sessionid"] = session_key

@@ -57,7 +57,7 @@ def test_every_export_has_the_columns_and_rows_of_the_release(server):
 
 
 @copies(since="fccde2f")
-def test_the_notebooks_of_the_release_load_their_experiments(server):
+def test_released_notebooks_load_their_experiments(server):
     def urlopen(request) -> BytesIO:
         return BytesIO(download(server.client(), urlsplit(request.full_url).path))
 

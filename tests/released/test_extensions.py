@@ -30,7 +30,7 @@ def files_of(release) -> list[Path]:
 
 
 def check_stored_run(server, name: str) -> None:
-    """It opens and is exported as it was; imported again, it ends with the same digest under the same engine."""
+    """The run opens and exports unchanged. Reimported under the same engine, it has the same digest."""
     student, before = server.client("student"), server.release.document(f"exports/{name}.run")
     id = server.release.kept["runs_of_student"][name]["id"]
     assert server.finished(id, "student")["outdated"] != server.same_engine
@@ -55,7 +55,7 @@ def test_stored_runs_of_extensions_open_and_are_reproduced(server, tmp_path, nam
 
 
 @copies(quick=[], large=False)
-def test_the_extensions_of_the_manual_load_and_the_protocol_runs(server, tmp_path):
+def test_documented_extensions_load_and_protocol_runs(server, tmp_path):
     with extensions(files_of(server.release), tmp_path / "systems"):
         scenario = {"format": "distviz-scenario/1", "system": "token_ring", "duration_s": 0.51}
         assert server.finished(post(server.client(), "/api/runs/", {"document": scenario})["id"])["summary"]["events"] > 0
@@ -64,7 +64,7 @@ def test_the_extensions_of_the_manual_load_and_the_protocol_runs(server, tmp_pat
 
 
 def overlay(top: Path, file: Path, source: str) -> None:
-    """A tree in `top` that is the project's but for one more file: only folders on the way to it are made, all else is linked."""
+    """Mirror the project tree in `top` with one extra file. Only that file's parent folders are created; everything else is symlinked."""
     there = ROOT
     for part in file.parts:
         top.mkdir(exist_ok=True)
@@ -78,7 +78,7 @@ def overlay(top: Path, file: Path, source: str) -> None:
 
 @pytest.mark.proof
 def test_extensions_of_the_first_release_run_inside_the_package(tmp_path):
-    """It had no `--systems`: its manual said to put the files beside the built-in ones."""
+    """The first release had no `--systems`; its manual said to put the files beside the built-in ones."""
     files = sorted((HERE / "dea996b" / "extensions").glob("*.py"))
     assert files
     for file in files:

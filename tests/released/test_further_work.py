@@ -1,4 +1,4 @@
-"""Work on the data of a release goes on: branches, runs from experiment cells, and runs that were unfinished."""
+"""Work can continue on a release's data: branches, runs from experiment cells, and unfinished runs."""
 
 from unittest.mock import patch
 
@@ -25,8 +25,10 @@ def last_action(journal: list[dict]) -> dict:
 
 
 @copies(quick=["fccde2f"])
-def test_a_branch_is_made_again_and_leaves_its_parent_unchanged(server):
-    """With the same engine, it has the same digest and shares the stored past. With another one, it says so."""
+def test_recreating_branch_leaves_parent_unchanged(server):
+    """With the same engine, the branch has the same digest and shares the stored prefix. With another, it reports the older engine
+    version.
+    """
     Run.objects.update(trace_key=None)  # simulate it, instead of sharing the trace of the stored branch
     for name in (name for name in ("branch", "protocol-branch") if name in server.release.runs):
         branch = server.finished(server.release.runs[name]["id"])
@@ -40,7 +42,7 @@ def test_a_branch_is_made_again_and_leaves_its_parent_unchanged(server):
 
 
 @copies(since="fccde2f", quick=[])
-def test_a_comparison_is_branched_again(server):
+def test_comparison_branch_is_recreated(server):
     Run.objects.update(trace_key=None)
     ids = server.release.kept["comparisons"]
     stored = server.release.rows("SELECT * FROM runs_run WHERE comparison_id = ? ORDER BY lane", ids["branch"].replace("-", ""))
@@ -72,15 +74,15 @@ def test_the_reconciler_completes_queued_and_half_done_runs(server):
 
 
 @copies(since="fccde2f", quick=[])
-def test_a_task_that_the_release_queued_completes_its_half_done_run(server):
-    """What Redis holds is the name of a task and the id of a run."""
+def test_task_queued_by_release_completes_partial_run(server):
+    """Redis holds a task name and a run id."""
     id = next(iter(server.release.unfinished))
     assert Run.objects.get(pk=id).segment_count > 0
     app.tasks["simulator.runs.simulate"].apply([id], throw=True)
     check_completed(server, id)
 
 
-def test_the_names_of_queued_tasks_are_still_known():
+def test_released_task_names_are_registered():
     import simulator.runs.tasks  # noqa: F401  (registers the tasks)
 
     assert {"simulator.runs.simulate", "simulator.runs.hunt", "simulator.runs.experiment"} <= app.tasks.keys()

@@ -1,4 +1,4 @@
-"""The routes and fields of the REST API, and the names to import, that a release offered are still there."""
+"""A release's REST routes, fields and importable names still exist."""
 
 import json
 from copy import deepcopy
@@ -24,7 +24,7 @@ OFFERED = {
     "simulator.systems.load_balancer.hashing": "hashed",
     "simulator.systems.load_balancer.strategies": "BUSY_UNTIL LOAD NOTES SLOTS WORKED WORKED_AT strategy",
 }
-"""What the released README, and the files to which it sends the authors of strategies and protocols, say can be imported."""
+"""Importable names documented in the released README and in the files it links to for strategy and protocol authors."""
 
 ADDED_IN_FCCDE2F = {
     "simulator.engine.log": "Log",
@@ -41,11 +41,11 @@ def openapi() -> dict:
 
 
 @copies()
-def test_every_route_and_field_of_rest_is_there(release, openapi):
+def test_rest_routes_and_fields_still_exist(release, openapi):
     assert lost(release.document("openapi"), openapi) == []
 
 
-def test_what_is_lost_from_rest_is_found(openapi):
+def test_breaking_api_changes_are_found(openapi):
     assert lost(openapi, openapi) == []
     now = deepcopy(openapi)
     del now["paths"]["/api/hunts/{id}/"]["patch"], now["paths"]["/api/judge/"]
@@ -57,6 +57,6 @@ def test_what_is_lost_from_rest_is_found(openapi):
             "GET /api/runs/ answers 200 application/json results [] digest"} <= set(found)
 
 
-def test_what_could_be_imported_can_be():
+def test_released_imports_still_work():
     modules = OFFERED | ADDED_IN_FCCDE2F
     assert [(module, name) for module, names in modules.items() for name in names.split() if not hasattr(import_module(module), name)] == []

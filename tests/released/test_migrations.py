@@ -1,4 +1,4 @@
-"""Segments are most of a database: no migration since they can be shared copies them."""
+"""Segments are most of a database, so no migration after the one that made them shareable copies them."""
 
 import pytest
 from django.core.management import call_command
@@ -12,7 +12,7 @@ TABLES = ("runs_run", "runs_segment")
 
 
 def places() -> dict[str, int]:
-    """On which page of the database's file each table begins: a copied table begins elsewhere."""
+    """The root page of each table in the database file. Copying a table changes it."""
     with connection.cursor() as cursor:
         cursor.execute("SELECT name, rootpage FROM sqlite_master WHERE type = 'table'")
         return {name: page for name, page in cursor.fetchall() if name in TABLES}
@@ -26,7 +26,7 @@ def unopened(tmp_path, django_db_blocker):
 
 
 @pytest.mark.proof
-def test_tables_stay_where_they_are_and_branches_say_whose_segments_they_show(unopened):
+def test_migrations_copy_no_tables_and_backfill_segment_references(unopened):
     call_command("migrate", "runs", "0005", verbosity=0)
     before = places()
     call_command("migrate", "runs", verbosity=0)

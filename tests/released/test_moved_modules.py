@@ -10,7 +10,7 @@ from simulator.importers import logs
 from simulator.scenarios import files, library
 
 
-def test_every_former_path_gives_the_current_module():
+def test_old_paths_resolve_to_current_modules():
     for former, current in moved.MOVED.items():
         assert import_module(f"simulator.{former}") is import_module(f"simulator.{current}")
         assert import_module(f"simulator.{former}").__name__ == f"simulator.{current}"
@@ -31,7 +31,7 @@ def test_packages_keep_their_former_functions():
     assert ScenarioAdmin.__module__ == "simulator.web.admin.admin"
 
 
-def test_a_scenario_in_the_folder_of_earlier_releases_is_found(tmp_path, monkeypatch):
+def test_scenario_in_legacy_folder_is_found(tmp_path, monkeypatch):
     example = next((files.BUILTIN / "raft").glob("*.json"))
     for folder, name in (("builtin/raft", "shipped"), ("raft", "mine"), ("no_system", "other")):
         (tmp_path / folder).mkdir(parents=True)

@@ -1,4 +1,4 @@
-"""Sentences that a release stored are shown in both languages, although the product has been reworded since."""
+"""Messages stored by a release are shown in both languages, even where the product's wording has changed."""
 
 import json
 import re
@@ -51,7 +51,7 @@ def test_stored_results_are_translated(release):
 
 
 @copies(since="fccde2f", quick=[])
-def test_the_stage_can_translate_every_sentence_of_a_stored_trace(release):
+def test_stage_translates_all_stored_trace_messages(release):
     browser = {entry.msgid: entry.msgstr for entry in polib.pofile(str(CATALOGUES / "djangojs.po"))}
     rows = release.rows(
         "SELECT json_extract(document, '$.system') AS system, payload FROM runs_segment JOIN runs_run ON runs_run.id = run_id")

@@ -1,4 +1,4 @@
-"""A Branch tells what its Action changed; whoever made the Run, and in whatever language."""
+"""A branch reports the effect of its action, regardless of who created the run and in which language."""
 
 from types import SimpleNamespace
 
@@ -23,7 +23,7 @@ def executed(run):
 @pytest.mark.proof
 @pytest.mark.parametrize(("document", "action", "measure"), [
     (DOCUMENT, CRASH, "failed"), (PROTOCOL | {"duration_s": 5}, {"kind": "crash", "target": "acceptor-1"}, "messages.sent")])
-def test_a_branch_tells_what_its_action_changed(who, document, action, measure):
+def test_branch_reports_action_effect(who, document, action, measure):
     parent = executed(service.create_run(document, who))
     branch = executed(service.branch(parent, document["duration_s"] * S // 2, action, who))
     shown = service.run_json(branch, who)
@@ -36,13 +36,13 @@ def test_a_branch_tells_what_its_action_changed(who, document, action, measure):
 
 
 @pytest.mark.proof
-def test_a_branch_that_is_too_large_to_be_played_again_is_done_without(who, monkeypatch):
+def test_action_effect_is_skipped_if_branch_is_too_large_to_rerun(who, monkeypatch):
     monkeypatch.setattr(worker, "MEASURED_AT_MOST", {"traffic": 10})
     branch = executed(service.branch(executed(service.create_run(DOCUMENT, who)), 5 * S, CRASH, who))
     assert service.run_json(branch, who)["change"] is None
 
 
-def test_a_branch_for_which_there_is_no_time_left_is_done_without(who):
+def test_action_effect_is_skipped_after_deadline(who):
     branch = service.branch(executed(service.create_run(DOCUMENT, who)), 5 * S, CRASH, who)
     played = SimpleNamespace(events=1000)
     assert worker.acted(branch, played, worker.Store(branch), until=float("inf"))["change"]["disturbed"]

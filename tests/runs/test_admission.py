@@ -1,4 +1,4 @@
-"""Runs that cannot fit are refused when they are asked for; what is stored, built in or advertised stays accepted."""
+"""Runs that exceed the limits are rejected at creation; stored documents, built-in scenarios and advertised maxima are still accepted."""
 
 from dataclasses import replace
 
@@ -65,7 +65,7 @@ def test_a_new_run_is_refused_but_a_stored_document_still_parses(case, member):
     assert refused.value.field in refused.value.sentence or case == "nodes"
 
 
-def test_the_limits_are_those_of_the_settings(settings):
+def test_limits_come_from_settings(settings):
     devices, training = (parse(document(*REFUSED[case])) for case in ("devices", "training"))
     settings.DISTVIZ_MEMORY_MB, settings.DISTVIZ_TASK_S = 8192, 3600
     needs_to_fit(devices)
@@ -81,7 +81,7 @@ def test_only_work_within_the_run_counts():
     needs_to_fit(parse(document("replicated_log", {"producers": {"between": NO_DELAY, "records": 100}}, 1)))
 
 
-def test_an_overload_that_may_be_changed_or_is_bounded_is_admitted():
+def test_changeable_or_bounded_overload_is_admitted():
     overloaded = document(*REFUSED["backlog"])
     needs_to_fit(parse(overloaded), varied=True)
     needs_to_fit(parse(overloaded | {"actions": [{"at_ns": 0, "kind": "rate", "params": {"factor": 0}}]}))
@@ -109,7 +109,7 @@ def test_a_million_nodes_are_never_listed():
     assert nodes_of({"system": "sharded_files", "config": options.model_dump(mode="json")}) is None
 
 
-def test_actions_share_one_count_of_the_nodes():
+def test_action_validation_counts_nodes_once():
     casts = []
     facts = replace(registered()["raft"], cast=lambda config: casts.append(config) or registered()["raft"].cast(config))
     check_actions(facts, facts.config(), [{"at_ns": at_ns, "kind": "crash", "target": "server-1"} for at_ns in range(10)], 10)
@@ -117,7 +117,7 @@ def test_actions_share_one_count_of_the_nodes():
 
 
 @pytest.mark.proof
-def test_closed_loop_clients_that_are_refused_at_once_end_in_a_sentence():
+def test_instantly_rejected_closed_loop_clients_report_stalled_time():
     config = {"arrivals": {"law": "closed", "clients": 2, "think_ms": 0}, "servers": [{"count": 1, "queue_limit": 0}]}
     with pytest.raises(Mistake, match="Simulated time stalled at 0 s"):
         list(prepare(parse(document("load_balancer", config, 1))).segments())
@@ -135,7 +135,7 @@ def test_every_extreme_document_gets_a_finite_estimate_and_a_verdict(system):
             assert refusal.status == 413
 
 
-def test_a_challenge_is_measured_with_the_options_of_its_solution(db, who):
+def test_challenge_admission_uses_solution_options(db, who):
     challenge = {
         "format": "distviz-challenge/1", "title": "Train longer", "goals": [{"kind": "promise", "broken": True}],
         "scenario": {"system": "federated_learning", "duration_s": 86400,

@@ -1,4 +1,4 @@
-"""What needs machine code that is still being made waits without holding a worker, and says how far that is."""
+"""A task that needs a kernel still being compiled waits without holding a worker, and reports compilation progress."""
 
 import pytest
 
@@ -12,20 +12,20 @@ from tests.runs.test_experiments import WANTED
 
 
 def refuse(*_arguments):
-    """In place of what computes."""
+    """Stub for a computation whose kernel is not compiled yet."""
     raise NotCompiled
 
 
 @pytest.fixture
 def again(monkeypatch):
-    """The tasks that were put off."""
+    """The requeued tasks."""
     found = []
     monkeypatch.setattr(task_queue, "queue_again", lambda *task: found.append(task))
     monkeypatch.setattr("simulator.runs.runs.requeue.announce", lambda *_what: None)
     return found
 
 
-def test_a_run_goes_back_to_the_queue_and_says_how_much_is_compiled(db, who, again, monkeypatch):
+def test_run_is_requeued_and_reports_compile_progress(db, who, again, monkeypatch):
     run = service.create_run(DOCUMENT, who)
     assert service.run_json(run, who)["compiled"] is None
     monkeypatch.setattr(run_worker, "prepare", refuse)
@@ -42,7 +42,7 @@ def test_a_run_goes_back_to_the_queue_and_says_how_much_is_compiled(db, who, aga
     assert seen not in ("queued", service.status_key(run))
 
 
-def test_a_step_of_an_experiment_gives_its_chunk_back(db, who, again, monkeypatch):
+def test_experiment_step_releases_its_chunk(db, who, again, monkeypatch):
     experiment = service.create_experiment(DOCUMENT, who, WANTED)
     monkeypatch.setattr(experiment_worker, "play", refuse)
     type(experiment).objects.update(lease_until=compiler.WAITING)
@@ -56,7 +56,7 @@ def test_a_step_of_an_experiment_gives_its_chunk_back(db, who, again, monkeypatc
     assert set(again) == {(task_queue.EXPERIMENT, str(experiment.pk), experiment.generation)}
 
 
-def test_what_is_told_of_the_compiler_is_heard_by_others(tmp_path, settings):
+def test_compiler_progress_can_be_read_back(tmp_path, settings):
     settings.VAR = tmp_path
     assert compiler.done() == 0.0
     compiler.report_progress(0.256)

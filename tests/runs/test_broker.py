@@ -1,4 +1,4 @@
-"""What Celery does on its way to Redis when that is restarted, silent, or somebody else."""
+"""How Celery's connection behaves when Redis restarts, is unresponsive or is impersonated."""
 
 import os
 import signal
@@ -28,11 +28,11 @@ from tests.stack import ROOT
 
 QUEUE = Queue("work")
 CONTROL = Queue("control", Exchange("control", "fanout"), auto_delete=True)
-"""Every worker has one of this kind."""
+"""Every worker has a queue like this."""
 
 
 def busy(url: str) -> tuple[Connection, list]:
-    """A connection with one message that is not acknowledged, waiting for the next; (it, the message)."""
+    """Return (connection, messages): the connection has one unacknowledged message and is waiting for the next."""
     found = []
     connection = Connection(url)
     connection.SimpleQueue("work").put("one")
@@ -40,19 +40,19 @@ def busy(url: str) -> tuple[Connection, list]:
     consumer.qos(prefetch_count=2)
     consumer.consume()
     connection.Consumer([CONTROL], channel=connection.channel()).consume()
-    with pytest.raises(TimeoutError):  # nothing more comes, and the next message is asked for
+    with pytest.raises(TimeoutError):  # no more messages arrive, and a request for the next one is pending
         while True:
             connection.drain_events(timeout=0.1)
     return connection, found
 
 
 def lose(connection: Connection) -> None:
-    """What Celery does with a connection that is broken."""
+    """Close a broken connection as Celery does."""
     connection.collect(socket_timeout=5)
     connection.close()
 
 
-def test_work_under_way_outlives_a_restart_of_redis(valkey, settings):
+def test_unacked_task_survives_redis_restart(valkey, settings):
     connection, (message,) = busy(settings.REDIS_URL)
     valkey.kill_group()
     lose(connection)
@@ -66,7 +66,7 @@ def test_work_under_way_outlives_a_restart_of_redis(valkey, settings):
 
 
 @pytest.mark.proof
-def test_who_presses_run_waits_for_a_silent_redis_a_few_seconds_and_once(publishing, run, monkeypatch):
+def test_enqueue_tries_unresponsive_redis_only_once(publishing, run, monkeypatch):
     task_queue.queue(run.pk)
     os.kill(publishing.pid, signal.SIGSTOP)
     tried = []
@@ -82,7 +82,7 @@ def test_who_presses_run_waits_for_a_silent_redis_a_few_seconds_and_once(publish
     assert len(tried) == 1
 
 
-def test_no_task_can_be_handed_out_again_while_it_still_runs():
+def test_visibility_timeout_exceeds_task_time_limit():
     code = "from distviz import settings as s; print(s.CELERY_TASK_TIME_LIMIT, s.CELERY_BROKER_TRANSPORT_OPTIONS['visibility_timeout'])"
     set_to = os.environ | {"DISTVIZ_TASK_S": "5000"}
     said = subprocess.run([sys.executable, "-c", code], env=set_to, cwd=ROOT, capture_output=True, check=True)
@@ -92,7 +92,7 @@ def test_no_task_can_be_handed_out_again_while_it_still_runs():
 
 @pytest.fixture
 def impostor(tmp_path):
-    """(port, the file with its certificate, what it was told) of one who takes connections over TLS, and whom nobody vouches for."""
+    """A TLS server with a self-signed certificate: (port, certificate file, received data)."""
     key, certificate = tmp_path / "key.pem", tmp_path / "certificate.pem"
     private = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "127.0.0.1")])
@@ -111,7 +111,7 @@ def impostor(tmp_path):
                 with context.wrap_socket(server.accept()[0], server_side=True) as client:
                     heard.append(client.recv(1000))
             except ssl.SSLError:
-                continue  # it did not believe us
+                continue  # the client rejected the certificate
             except OSError:
                 return  # the test is over
 
@@ -121,7 +121,7 @@ def impostor(tmp_path):
         server.shutdown(socket.SHUT_RDWR)
 
 
-def test_a_redis_that_cannot_prove_who_it_is_is_told_nothing(impostor):
+def test_nothing_is_sent_to_redis_with_untrusted_certificate(impostor):
     port, certificate, heard = impostor
     url = f"rediss://:secret@127.0.0.1:{port}/0"
     for address, words in ((url, "certificate verify failed"), (f"{url}?ssl_ca_certs={certificate}", "closed")):

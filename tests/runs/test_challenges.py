@@ -1,4 +1,6 @@
-"""Challenges in the database: tries are counted, hand-ins are judged by the server, and a teacher sees what was given to them alone."""
+"""Challenges in the database: attempts are counted, submissions are checked by the server, and a teacher sees only what was submitted to
+them.
+"""
 
 import pickle
 from datetime import timedelta
@@ -22,7 +24,7 @@ FAILS = {"kind": "crash", "target": "participant-0"}
 
 @pytest.fixture(autouse=True)
 def here(monkeypatch):
-    """What is played in a process of its own is played in this one, with what would reach the other."""
+    """Run subprocess jobs in this process, pickling their arguments as for a subprocess."""
     monkeypatch.setattr("simulator.runs.jobs.web_jobs.call", lambda deed, *given: deed(*pickle.loads(pickle.dumps(given))))
 
 
@@ -35,12 +37,12 @@ def challenge():
 
 @pytest.fixture
 def assignment(challenge, other):
-    """What `other`, the teacher, has given."""
+    """An assignment created by `other`, the teacher."""
     return service.create_assignment("Week 3", [challenge], other)
 
 
 def computed(run: Run) -> Run:
-    """What a worker would do."""
+    """Execute the run as a worker would."""
     worker.execute(run.pk, "task")
     run.refresh_from_db()
     assert run.state == "done"
@@ -48,12 +50,12 @@ def computed(run: Run) -> Run:
 
 
 def played(challenge, who, action=SOLVES, assignment=None) -> Run:
-    """A run of somebody who did this at two seconds."""
+    """A finished attempt in which `who` applied `action` at 2 s."""
     return computed(service.branch(computed(service.start_attempt(challenge, who, None, assignment)), 2 * S, action, who))
 
 
 @pytest.mark.proof
-def test_tries_count_what_was_done_and_not_how_often_somebody_asks(challenge, who, other):
+def test_attempts_count_modified_runs_not_checks(challenge, who, other):
     first = computed(service.start_attempt(challenge, who))
     assert service.check_run(challenge, first, who)["untouched"] and attempt_count(challenge, who) == 0
     failed = computed(service.branch(first, 2 * S, FAILS, who))
@@ -66,7 +68,7 @@ def test_tries_count_what_was_done_and_not_how_often_somebody_asks(challenge, wh
     assert service.solved(who) == {"commit-in-doubt"}
 
 
-def test_a_branch_knows_what_it_is_played_for(challenge, assignment, who):
+def test_branch_inherits_assignment(challenge, assignment, who):
     begun = service.start_attempt(challenge, who, None, assignment)
     branch = service.branch(service.branch(begun, S, FAILS, who), 2 * S, SOLVES, who)
     assert service.attempt_of(branch).assignment == assignment
@@ -75,14 +77,14 @@ def test_a_branch_knows_what_it_is_played_for(challenge, assignment, who):
 
 
 @pytest.mark.proof
-def test_the_server_judges_a_hand_in_and_a_run_that_is_not_done_is_none(challenge, assignment, who):
+def test_server_checks_submission_and_rejects_unfinished_run(challenge, assignment, who):
     with pytest.raises(Mistake, match="after it has finished"):
         service.submit(assignment, challenge, service.start_attempt(challenge, who), who, "Ada")
     missed = service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
     assert not missed.met and not missed.late and [finding["met"] for finding in missed.findings] == [False, True]
 
 
-def test_one_run_is_handed_in_once_and_under_one_name(challenge, assignment, who, other):
+def test_run_is_submitted_once_under_one_name(challenge, assignment, who, other):
     run = played(challenge, who)
     first = service.submit(assignment, challenge, run, who, " Ada  Lovelace ")
     assert first.name == "Ada Lovelace" and service.submit(assignment, challenge, run, who, "Ada Lovelace") == first
@@ -96,7 +98,7 @@ def test_one_run_is_handed_in_once_and_under_one_name(challenge, assignment, who
 
 
 @pytest.mark.proof
-def test_the_best_hand_in_counts_and_the_first_solution_stays_when_a_later_one_fails(challenge, assignment, who, other):
+def test_best_submission_counts_despite_later_failure(challenge, assignment, who, other):
     service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
     solved = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     service.submit(assignment, challenge, played(challenge, who, FAILS), who, "Ada")
@@ -105,7 +107,7 @@ def test_the_best_hand_in_counts_and_the_first_solution_stays_when_a_later_one_f
 
 
 @pytest.mark.proof
-def test_after_the_deadline_a_hand_in_is_late_and_an_early_one_comes_before_it(challenge, assignment, who, other):
+def test_late_submission_is_flagged_and_ranks_below_on_time_one(challenge, assignment, who, other):
     assignment.due = timezone.now() + timedelta(hours=1)
     early = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     assignment.due = timezone.now() - timedelta(hours=1)
@@ -114,7 +116,7 @@ def test_after_the_deadline_a_hand_in_is_late_and_an_early_one_comes_before_it(c
 
 
 @pytest.mark.proof
-def test_two_students_with_the_same_run_are_named(challenge, assignment, who, member, other):
+def test_identical_submissions_are_flagged(challenge, assignment, who, member, other):
     submission = service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     service.submit(assignment, challenge, played(challenge, member), member)
     found = service.students(assignment, other)
@@ -123,7 +125,7 @@ def test_two_students_with_the_same_run_are_named(challenge, assignment, who, me
 
 
 @pytest.mark.proof
-def test_a_teacher_sees_what_was_handed_in_and_nothing_else_of_a_student(challenge, assignment, who, other, member):
+def test_teacher_sees_only_submitted_runs(challenge, assignment, who, other, member):
     run, private = played(challenge, who), played(challenge, who)
     assert not can_see(other, service.with_teachers(run))
     service.submit(assignment, challenge, run, who, "Ada")
@@ -133,7 +135,7 @@ def test_a_teacher_sees_what_was_handed_in_and_nothing_else_of_a_student(challen
         service.students(assignment, who)
 
 
-def test_a_run_that_was_handed_in_stays_and_its_maker_may_delete_it_all_the_same(challenge, assignment, who, other, settings):
+def test_submitted_run_does_not_expire_but_owner_can_delete_it(challenge, assignment, who, other, settings):
     settings.DISTVIZ_KEEP_DAYS = 30
     run = played(challenge, who)
     service.submit(assignment, challenge, run, who, "Ada")
@@ -147,14 +149,14 @@ def test_a_run_that_was_handed_in_stays_and_its_maker_may_delete_it_all_the_same
 
 
 @pytest.mark.proof
-def test_who_signs_in_keeps_what_was_solved_and_handed_in(challenge, assignment, who, member):
+def test_sign_in_keeps_solved_challenges_and_submissions(challenge, assignment, who, member):
     service.submit(assignment, challenge, played(challenge, who), who, "Ada")
     service.adopt(who.session_key, member.user)
     assert service.solved(member) == {"commit-in-doubt"} and list(service.own_submissions(assignment, member)) == [challenge.pk]
 
 
 @pytest.mark.proof
-def test_a_challenge_is_made_of_a_run_and_refused_where_its_solution_fails(challenge, who):
+def test_challenge_created_from_run_needs_valid_solution(challenge, who):
     run = played(challenge, who)
     draft = service.draft(run, who)
     goal = next(goal for goal in draft["goals"] if goal["sentence"].startswith("In doubt at the end"))
@@ -168,7 +170,7 @@ def test_a_challenge_is_made_of_a_run_and_refused_where_its_solution_fails(chall
         service.delete_challenge(challenge, who)
 
 
-def test_options_that_a_run_changed_become_those_of_the_player(who):
+def test_options_changed_by_run_become_challenge_options(who):
     document = repository.challenges()["slow-server"].played.document()
     scenario = service.save_scenario(document, who)
     changed = document | {"config": document["config"] | {"strategy": {"name": "least_connections"}}}

@@ -18,7 +18,7 @@ from tests.stack import ROOT
 
 
 @pytest.mark.parametrize("words", ["version", "--version", "simulate --version", "run --version", "migrate --vers", "hunt x --version"])
-def test_the_version_is_that_of_distviz(capsys, words):
+def test_version_reports_distviz_version(capsys, words):
     main(words.split())
     assert capsys.readouterr().out.startswith("distviz 0.")
 
@@ -33,7 +33,7 @@ def test_keys_are_found_without_loading_the_scenarios():
 
 
 @pytest.mark.parametrize("command", ["simulate", "hunt"])
-def test_an_unknown_key_is_answered_with_the_known_ones(command):
+def test_unknown_key_error_lists_known_keys(command):
     with pytest.raises(CommandError, match=r"neither a file nor the key(?s:.*)Did you mean raft-first-election") as error:
         call_command(command, "raft-frist-election")
     assert all(key in str(error.value) for key in builtin())

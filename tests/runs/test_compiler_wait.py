@@ -32,12 +32,12 @@ def waits():
 
 
 def compile_something(*_arguments):
-    """What Numba does to the progress report."""
+    """Update the progress report as Numba would."""
     if compiled.begun:
         compiled.begun("function")
 
 
-def test_strategies_that_are_compiled_last_or_fail_to_compile_keep_nobody_waiting(monkeypatch):
+def test_late_or_failed_strategy_compilation_does_not_block_tasks(monkeypatch):
     during, after = [], []
 
     def strategy(_document):
@@ -56,14 +56,14 @@ def test_strategies_that_are_compiled_last_or_fail_to_compile_keep_nobody_waitin
 
 
 @pytest.mark.parametrize("left", [None, "0.99", "0.0", "", "null", "{"])
-def test_a_stale_progress_file_keeps_nobody_waiting(tmp_path, left):
+def test_stale_progress_file_does_not_block_tasks(tmp_path, left):
     if left is not None:
         (tmp_path / "compiler.json").write_text(left)
     assert not waits()
 
 
 @pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
-def test_nobody_waits_for_a_compiler_that_was_killed():
+def test_killed_compiler_does_not_block_tasks():
     reading, writing = os.pipe()
     pid = os.fork()
     if not pid:
@@ -85,7 +85,7 @@ def test_nobody_waits_for_a_compiler_that_was_killed():
 
 
 @pytest.mark.parametrize(("codes", "expected"), [([0], [True]), ([1, 1, 1, 1, 0], [True, True, True, False, False])])
-def test_work_waits_for_two_restarts_of_the_compiler_and_no_longer(monkeypatch, codes, expected):
+def test_tasks_wait_for_at_most_two_compiler_restarts(monkeypatch, codes, expected):
     waited, left = [], iter(codes)
     monkeypatch.setattr(process, "BACKOFF_S", (0.0,))
     monkeypatch.setattr(process, "start", lambda: SimpleNamespace(wait=lambda: waited.append(waits()) or next(left)))
@@ -94,7 +94,7 @@ def test_work_waits_for_two_restarts_of_the_compiler_and_no_longer(monkeypatch, 
     assert waited == expected and not waits()
 
 
-def test_a_sizing_that_has_begun_reports_the_wait_and_goes_on_when_the_compiler_is_gone(db, who, monkeypatch):
+def test_started_sizing_reports_wait_and_resumes_after_compiler_exits(db, who, monkeypatch):
     def play(experiment, chunk, beat, real=worker.play):
         if waits():
             raise NotCompiled

@@ -144,7 +144,7 @@ def own(tmp_path):
 
 @pytest.mark.parametrize("command", ["simulate", "hunt"])
 @pytest.mark.parametrize("mistake", MISTAKES)
-def test_a_command_ends_with_one_sentence(own, mistake, command):
+def test_command_fails_with_one_line_error(own, mistake, command):
     source, said = MISTAKES[mistake]
     own.save("lease_lock.py", source)
     with pytest.raises(CommandError, match=said):
@@ -153,7 +153,7 @@ def test_a_command_ends_with_one_sentence(own, mistake, command):
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("mistake", MISTAKES)
-def test_a_run_on_the_web_fails_with_the_same_sentence(own, who, mistake):
+def test_web_run_fails_with_same_error(own, who, mistake):
     source, said = MISTAKES[mistake]
     own.save("lease_lock.py", source)
     run = service.create_run(SCENARIO, who)
@@ -168,11 +168,11 @@ def violations(own, source, faulty, seeds):
     return search.search(search.hunted(parse(SCENARIO | {"config": {"faulty": faulty}})), range(1, seeds + 1))["violations"]
 
 
-def test_a_hunt_finds_the_missing_fence_whatever_the_field_is_called(own):
+def test_hunt_finds_missing_fencing_regardless_of_field_name(own):
     assert violations(own, FIXED, "no_fencing", 12) == violations(own, FIXED.replace("self.state", "self.doing"), "no_fencing", 12) > 0
 
 
 @pytest.mark.proof
-def test_a_hunt_finds_the_missing_fence_in_a_third_of_the_seeds_and_nothing_with_the_fence(own):
+def test_hunt_finds_violations_in_a_third_of_seeds_only_without_fencing(own):
     assert 20 <= violations(own, FIXED, "no_fencing", 100) <= 45
     assert violations(own, FIXED, "none", 100) == 0

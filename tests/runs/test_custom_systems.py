@@ -1,4 +1,4 @@
-"""A folder of one's own: its files are used as they are now, and whatever is wrong with one is told with its line."""
+"""The custom systems folder: the current version of each file is used, and errors are reported with their line."""
 
 from types import SimpleNamespace
 
@@ -25,19 +25,19 @@ SCENARIO = {"format": "distviz-scenario/1", "system": "token_ring", "title": "Ri
 
 @pytest.fixture
 def own(tmp_path):
-    """A folder with the token ring of the manual."""
+    """A folder with the token ring example from the manual."""
     with opened(tmp_path) as systems:
         systems.save("token_ring.py", RING)
         yield systems
 
 
-def test_the_protocol_of_the_manual_runs_at_once(own):
+def test_documented_protocol_runs_unchanged(own):
     document, = folder.current().scenarios.values()
     assert (document.told("en")["title"], own.said()) == ("Token ring", [])
     assert play.simulate(document)["reached"]["full_round"]
 
 
-def test_the_strategy_of_the_manual_balances_and_goes_with_its_file(own):
+def test_documented_strategy_is_registered_until_file_is_removed(own):
     own.save("shortest_expected_delay.py", STRATEGY)
     chosen = DOCUMENT | {"duration_s": 0.5, "config": DOCUMENT["config"] | {"strategy": {"name": "shortest_expected_delay"}}}
     assert parse(chosen).options.strategy.name in strategies()
@@ -46,7 +46,7 @@ def test_the_strategy_of_the_manual_balances_and_goes_with_its_file(own):
         parse(chosen)
 
 
-def test_a_saved_file_is_what_the_next_run_computes(own):
+def test_next_run_uses_saved_file(own):
     before = play.simulate(parse(SCENARIO))["digest"]
     own.save("token_ring.py", RING.replace("quantity(5,", "quantity(3,"))
     assert parse(SCENARIO).options.nodes == 3 and play.simulate(parse(SCENARIO))["digest"] != before
@@ -54,13 +54,13 @@ def test_a_saved_file_is_what_the_next_run_computes(own):
     assert play.simulate(parse(SCENARIO))["digest"] == before
 
 
-def test_a_title_that_no_scenario_can_have_is_told(own):
+def test_overlong_title_is_reported(own):
     own.save("token_ring.py", RING.replace('title=N_("Token ring")', f'title=N_("{"Ring " * 100}")'))
     assert len(own.said()) == 1 and own.said()[0].startswith("token_ring.py, line ")
 
 
 @pytest.mark.proof
-def test_a_module_may_use_another_of_the_folder_and_changes_with_it(own):
+def test_module_reloads_when_imported_sibling_changes(own):
     own.save("_sizes.py", "MEMBERS = 4\n")
     importing = RING.replace("from typing", "from _sizes import MEMBERS\nfrom typing", 1)
     own.save("token_ring.py", importing.replace("quantity(5,", "quantity(MEMBERS,"))
@@ -78,7 +78,7 @@ def test_a_module_may_use_another_of_the_folder_and_changes_with_it(own):
      "The decorated function must return a mapping from node names to classes"),
     ("class Token(", "raise SystemExit(3)\n\n\nclass Token(", "line 21: SystemExit: 3."),
 ])
-def test_what_is_wrong_in_a_file_is_told_with_its_line(own, old, new, said):
+def test_load_error_is_reported_with_line_number(own, old, new, said):
     own.save("token_ring.py", RING.replace(old, new, 1))
     told, = own.said()
     assert told.startswith("token_ring.py, line ") and said in told
@@ -87,8 +87,9 @@ def test_what_is_wrong_in_a_file_is_told_with_its_line(own, old, new, said):
     assert "token_ring" in registered(), "what was computed before can still be looked at"
 
 
-def test_a_file_that_never_ends_is_stopped_at_its_line(own, monkeypatch):
-    monkeypatch.setattr(limits, "time", SimpleNamespace(thread_time=iter(range(10**9)).__next__))  # each look at the clock takes a second
+def test_import_infinite_loop_is_stopped_with_its_line(own, monkeypatch):
+    # each clock read advances time by one second
+    monkeypatch.setattr(limits, "time", SimpleNamespace(thread_time=iter(range(10**9)).__next__))
     own.save("token_ring.py", f"while True: pass\n{RING}")
     assert "token_ring.py, line 1: Stopped after 5 s. Check for an infinite loop. Source line: while True: pass" in own.said()
 
@@ -97,20 +98,20 @@ def test_a_file_that_never_ends_is_stopped_at_its_line(own, monkeypatch):
     ("raft.py", "raft conflicts with a built-in name"), ("token.py", "token is already the name of a Python module"),
     ("my-ring.py", "A module name must start with a letter"),
 ])
-def test_a_name_that_others_have_is_told(own, name, said):
+def test_bad_module_name_is_reported(own, name, said):
     own.save(name, RING)
     told, = own.said()
     assert told.startswith(f"{name}, line 1: {said}")
     assert registered()["raft"].title == "Raft"
 
 
-def test_a_scenario_that_cannot_be_is_told_with_its_line(own):
+def test_invalid_scenario_is_reported_with_line_number(own):
     own.save("ring-of-one.json", '{\n "format": "distviz-scenario/1",\n "system": "token_ring",\n "config": {\n  "nodes": 1}}')
     assert own.said() == ['ring-of-one.json, line 5: config.nodes must be an integer from 2 to 50. Source line: "nodes": 1}}']
 
 
 @pytest.mark.django_db
-def test_an_error_in_a_handler_ends_the_run_with_its_line(own, who):
+def test_handler_error_fails_run_with_line_number(own, who):
     own.save("token_ring.py", RING.replace("(self.index + 1) % len(ring)", "self.index + 1"))
     run = service.create_run(SCENARIO, who)
     execute(run.pk, "a task")
@@ -122,7 +123,7 @@ def test_an_error_in_a_handler_ends_the_run_with_its_line(own, who):
 
 
 @pytest.mark.django_db
-def test_a_handler_that_never_ends_stops_at_its_line(own, who, monkeypatch):
+def test_infinite_loop_in_handler_is_stopped(own, who, monkeypatch):
     monkeypatch.setattr(leased_work.limits.computing.__wrapped__, "__defaults__", (0.2,))
     own.save("token_ring.py", RING.replace("        ring = self", "        while True:\n            pass\n        ring = self"))
     run = service.create_run(SCENARIO, who)
@@ -132,7 +133,7 @@ def test_a_handler_that_never_ends_stops_at_its_line(own, who, monkeypatch):
 
 
 @pytest.mark.django_db
-def test_a_half_finished_run_begins_anew_with_new_code(own, who):
+def test_unfinished_run_restarts_after_code_change(own, who):
     run = service.create_run(SCENARIO, who)
     execute(run.pk, "a task", between=stopped)
     run.refresh_from_db()
@@ -145,12 +146,12 @@ def test_a_half_finished_run_begins_anew_with_new_code(own, who):
 
 
 def stopped():
-    """What stops a worker after the first Segments."""
+    """Stop the worker after the first segments."""
     raise WorkCancelled
 
 
 @pytest.mark.django_db
-def test_runs_of_earlier_code_lend_nothing_to_those_of_new_code(own, who):
+def test_results_are_not_reused_after_code_change(own, who):
     first = service.create_run(SCENARIO, who)
     execute(first.pk, "a task", alone=False)
     same = service.create_run(SCENARIO, who)
@@ -162,7 +163,7 @@ def test_runs_of_earlier_code_lend_nothing_to_those_of_new_code(own, who):
     assert service.run_json(Run.objects.get(pk=first.pk), who)["outdated"]
 
 
-def test_code_of_the_folder_changes_no_key_of_what_comes_with_distviz(own, who, db):
+def test_custom_code_does_not_change_builtin_trace_keys(own, who, db):
     run = service.create_run(DOCUMENT, who)
     before = trace_key(run)
     own.save("token_ring.py", RING + "\n")

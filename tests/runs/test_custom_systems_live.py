@@ -1,4 +1,4 @@
-"""A folder of one's own with the whole product: what is saved is what the web server shows and the workers run, without a new start."""
+"""The custom systems folder on the full stack: the web server and the workers pick up saved files without a restart."""
 
 import pytest
 
@@ -12,7 +12,7 @@ SCENARIO = {"format": "distviz-scenario/1", "system": "token_ring", "title": "Ri
 
 @pytest.fixture(scope="module")
 def own(tmp_path_factory):
-    """The product with a folder that has the token ring of the manual."""
+    """The full stack, with a folder that contains the token ring example from the manual."""
     folder = tmp_path_factory.mktemp("systems")
     (folder / "token_ring.py").write_text(RING)
     stack = Stack(tmp_path_factory.mktemp("own"), DISTVIZ_SYSTEMS=str(folder))
@@ -22,7 +22,7 @@ def own(tmp_path_factory):
 
 
 def ended(person: Visitor) -> dict:
-    """A new run of the ring, once it is over."""
+    """Start a token ring run and return it once it has ended."""
     made = person.post("/api/runs/", {"document": SCENARIO})
 
     def over():
@@ -32,7 +32,7 @@ def ended(person: Visitor) -> dict:
     return wait_until(over, what="the run to end")
 
 
-def test_the_next_run_uses_what_was_saved(own):
+def test_saved_code_is_hot_reloaded(own):
     person, file, before = Visitor(own), own.folder_of_systems / "token_ring.py", own.pids()
     first = ended(person)
     file.write_text(RING.replace("quantity(5,", "quantity(3,"))

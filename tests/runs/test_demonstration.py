@@ -1,4 +1,4 @@
-"""The comparison that the home page plays: recorded as the engine computes it, and opened for real."""
+"""The comparison played on the home page: the recorded file matches the engine's output, and it can be opened as a live comparison."""
 
 import importlib
 import zlib
@@ -14,24 +14,24 @@ FILE = importlib.import_module("simulator.runs.management.commands.record-demons
 
 
 def inflated(recorded: dict) -> dict:
-    """With what is in the Segments: how zlib writes them differs between its versions."""
+    """Decompress the segments, because compressed output differs between zlib versions."""
     lanes = [lane | {"segments": [*map(zlib.decompress, lane["segments"])]} for lane in recorded["lanes"]]
     return recorded | {"lanes": lanes}
 
 
-def test_the_recording_is_what_the_engine_computes_today():
+def test_recorded_demo_matches_current_engine():
     kept = playback.unpack(FILE.read_bytes())
     assert inflated(kept) == inflated(demonstration.recorded() | {"format": playback.FORMAT}), "run `manage.py record-demonstration`"
 
 
-def test_the_recording_is_small_and_tells_the_difference():
+def test_recorded_demo_is_small_and_lanes_differ():
     assert FILE.stat().st_size < 100_000
     slow, quick = (lane["summary"] for lane in playback.unpack(FILE.read_bytes())["lanes"])
     assert slow["sent"] == quick["sent"] and not slow["stable"] and quick["stable"]
 
 
 @pytest.mark.django_db
-def test_the_real_one_has_the_crash_in_both_lanes_and_a_parent_without():
+def test_live_demo_has_crash_in_both_lanes_but_not_in_parent():
     load_builtin()
     made = demonstration.start(Who(session_key="somebody", open_mode=True), 6_500_000_000, "server-4")
     for lane in made.runs.all():

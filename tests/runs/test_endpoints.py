@@ -1,4 +1,4 @@
-"""A log is imported: its endpoints are classes of requests, in runs, branches and documents."""
+"""The endpoints of an imported log become request classes in runs, branches and documents."""
 
 import io
 import json
@@ -34,13 +34,13 @@ def ended(run: Run) -> Run:
     return run
 
 
-def test_an_imported_log_tells_its_results_by_endpoint(recording: Recording, who: Who) -> None:
+def test_imported_log_reports_results_by_endpoint(recording: Recording, who: Who) -> None:
     assert service.endpoints_of(recording) == ["/", "/orders/{id}", "/secret"]
     run = ended(service.create_run(service.described(recording)["document"], who))
     assert [(row["name"], row["sent"]) for row in run.summary["classes"]] == [("/", 30), ("/orders/{id}", 30), ("/secret", 30)]
 
 
-def test_endpoints_travel_with_a_run_and_only_those_it_tells_can_be_read(recording: Recording, who: Who, other: Who) -> None:
+def test_export_round_trips_and_reveals_only_reported_endpoints(recording: Recording, who: Who, other: Who) -> None:
     document = service.described(recording)["document"]
     document["config"]["classes"] = [{"endpoint": "/orders/{id}", "priority": 1}, {"name": "rest"}]
     run = ended(service.create_run(document, who))
@@ -53,7 +53,7 @@ def test_endpoints_travel_with_a_run_and_only_those_it_tells_can_be_read(recordi
     assert again.digest == branch.digest and Recording.objects.filter(key=recording.key).count() == 2
 
 
-def test_a_run_of_requests_that_were_named_without_their_endpoints_still_travels(recording: Recording, who: Who, other: Who) -> None:
+def test_export_round_trips_when_recording_key_omits_endpoints(recording: Recording, who: Who, other: Who) -> None:
     document = service.described(recording)["document"]
     loaded = inputs_of(parse(document))[recording.key]
     key = replace(loaded, endpoint=None, endpoints=()).key

@@ -1,4 +1,4 @@
-"""A new engine: what older ones computed stays as it is, and nothing is ever computed by two of them."""
+"""Engine upgrades: results of older engines are preserved, and no result mixes the output of two engine versions."""
 
 import itertools
 import json
@@ -25,7 +25,7 @@ GRID = {"axes": [{"path": "servers.0.count", "values": [4, 5]}], "seeds": 2}
 
 @pytest.fixture
 def quick(monkeypatch):
-    """The system that computes nothing."""
+    """Replace the simulation with a stub that computes nothing."""
     monkeypatch.setattr(run_worker.play, "prepare", lambda document, seed, journal, inputs: Playing(document, seed, journal))
 
 
@@ -46,13 +46,13 @@ def payloads(run: Run) -> list[bytes]:
     return [service.segment_payload(run, number) for number in range(run.segment_count)]
 
 
-def test_a_run_knows_its_engine(run, who):
+def test_run_has_engine_version(run, who):
     assert run.engine_version == service.run_json(run, who)["engine_version"] == ENGINE_VERSION
     assert service.run_json(run, who)["older"] is None
 
 
 @pytest.mark.proof
-def test_a_branch_of_an_older_engines_run_has_a_past_of_its_own_and_says_so(quick, run, who):
+def test_branch_of_old_engine_run_is_recomputed_and_flagged(quick, run, who):
     parent = aged(executed(run))
     Segment.objects.filter(run=parent).update(payload=b"of an older engine")
     branch = executed(service.branch(parent, 4 * S, CRASH, who))
@@ -64,7 +64,7 @@ def test_a_branch_of_an_older_engines_run_has_a_past_of_its_own_and_says_so(quic
     assert again.first_segment == 60 and service.run_json(again, who)["older"] is None
 
 
-def test_what_an_older_engine_left_half_done_is_computed_whole(quick, run, who):
+def test_unfinished_old_engine_run_is_fully_recomputed(quick, run, who):
     begun = stored(run, 60)
     sharing = stored(service.branch(begun, 4 * S, CRASH, who), 70, 40)
     further = stored(service.branch(sharing, 5 * S, CRASH, who), 80, 50)
@@ -77,7 +77,7 @@ def test_what_an_older_engine_left_half_done_is_computed_whole(quick, run, who):
     assert payloads(further) == past, "Branches keep the past that they shared"
 
 
-def test_a_branch_that_an_older_engine_left_half_done_says_where_it_comes_from(quick, run, who):
+def test_unfinished_old_engine_branch_reports_original_version(quick, run, who):
     branch = service.branch(stored(run, 60), 4 * S, CRASH, who)
     Run.objects.update(engine_version=OLD)
     executed(branch)
@@ -87,7 +87,7 @@ def test_a_branch_that_an_older_engine_left_half_done_says_where_it_comes_from(q
 
 @pytest.fixture
 def exported(who):
-    """The document of a short Run of a protocol, as an older engine gave it: the same Trace, under that engine's digest."""
+    """A short protocol run and its document as an older engine would export it: the same trace, with that engine's digest."""
     run = aged(executed(service.create_run({**PROTOCOL, "duration_s": 0.2}, who)))
     playing = run_worker.prepare(run)
     playing.rush()
@@ -97,7 +97,7 @@ def exported(who):
 
 
 @pytest.mark.proof
-def test_a_document_of_an_older_engine_is_computed_anew_beside_what_it_says(exported, who):
+def test_old_engine_document_is_recomputed_and_compared(exported, who):
     document = exported[1]
     assert document["engine_version"] == OLD
     document["summary"]["operations"]["ok"] += 3
@@ -111,7 +111,7 @@ def test_a_document_of_an_older_engine_is_computed_anew_beside_what_it_says(expo
     assert service.run_json(executed(service.import_document(document | {"digest": None}, who)), who)["older"]["same"] is None
 
 
-def test_a_stored_run_of_an_older_engine_can_be_computed_anew(exported, who):
+def test_stored_old_engine_run_can_be_recomputed(exported, who):
     run, _document = exported
     again = executed(service.compute_anew(run, who))
     assert service.run_json(run, who)["outdated"] and not service.run_json(again, who)["outdated"]
@@ -123,7 +123,7 @@ def test_a_stored_run_of_an_older_engine_can_be_computed_anew(exported, who):
 @pytest.mark.parametrize("summary", [
     {"latency_ms": 5}, {"operations": {"ok": "<b>many</b>"}, "metrics": [7, {"key": 1}, {"key": "x", "title": {}, "unit": ""}]},
     {"breaches": None}, None])
-def test_a_summary_that_makes_no_sense_tells_nothing(exported, who, summary):
+def test_malformed_summary_is_ignored(exported, who, summary):
     again = executed(service.import_document(exported[1] | {"summary": summary}, who))
     assert [row["before"] for row in service.run_json(again, who)["older"]["measures"] if row["before"] is not None] == []
 
@@ -132,13 +132,13 @@ def test_a_summary_that_makes_no_sense_tells_nothing(exported, who, summary):
 @pytest.mark.parametrize(("change", "field"), [
     ({"engine_version": str(int(ENGINE_VERSION) + 1)}, "engine_version"), ({"engine_version": None}, "engine_version"),
     ({"engine_version": "٣"}, "engine_version"), ({"digest": "abc"}, "digest"), ({"summary": []}, "summary")])
-def test_a_document_that_no_earlier_distviz_can_have_made_is_refused(exported, who, change, field):
+def test_invalid_engine_version_digest_or_summary_is_rejected(exported, who, change, field):
     with pytest.raises(Mistake) as wrong:
         service.import_document(exported[1] | change, who)
     assert wrong.value.field == field
 
 
-def test_why_is_answered_as_long_as_the_trace_is_the_same(exported):
+def test_why_query_requires_unchanged_trace(exported):
     run, _document = exported
     assert service.why(run, 0)["slice"]
     other = Run.objects.get(pk=run.pk)
@@ -153,7 +153,7 @@ def worked(queue: list, step) -> None:
         step(*queue.pop(0))
 
 
-def test_a_hunt_that_an_older_engine_began_is_begun_anew(who, steps, monkeypatch, django_capture_on_commit_callbacks):
+def test_hunt_started_by_old_engine_is_restarted(who, steps, monkeypatch, django_capture_on_commit_callbacks):
     monkeypatch.setattr(leased_work, "STEP_S", 0.0)
     with django_capture_on_commit_callbacks(execute=True):
         whole, begun = (service.create_hunt(PROTOCOL, who, seeds=12, config=BUG) for _ in range(2))
@@ -170,7 +170,7 @@ def test_a_hunt_that_an_older_engine_began_is_begun_anew(who, steps, monkeypatch
 
 
 @pytest.mark.proof
-def test_an_experiment_that_an_older_engine_began_is_begun_anew(who, experiment_steps, monkeypatch, django_capture_on_commit_callbacks):
+def test_experiment_started_by_old_engine_is_restarted(who, experiment_steps, monkeypatch, django_capture_on_commit_callbacks):
     monkeypatch.setattr(leased_work, "STEP_S", 0.0)
     with django_capture_on_commit_callbacks(execute=True):
         whole, begun = (service.create_experiment({**DOCUMENT, "duration_s": 1}, who, GRID) for _ in range(2))
@@ -187,7 +187,7 @@ def test_an_experiment_that_an_older_engine_began_is_begun_anew(who, experiment_
     assert list(begun.cells.values_list("records", "facts")) == list(whole.cells.values_list("records", "facts"))
 
 
-def test_a_run_of_an_older_experiments_cell_says_so(who, experiment_steps):
+def test_run_of_old_experiment_cell_is_flagged(who, experiment_steps):
     experiment = service.create_experiment({**DOCUMENT, "duration_s": 1}, who, GRID)
     experiment.engine_version = OLD
     run, _at_ns = service.run_cell(experiment.cells.first(), Who(None, who.session_key, True))

@@ -1,4 +1,4 @@
-"""The command line on errors in a system's own code: first a sentence that says where, then the trace."""
+"""The command line reports an error in a system's code with its location first, then the traceback."""
 
 import pytest
 from django.core.management import CommandError, call_command
@@ -7,7 +7,7 @@ from simulator.systems.raft import Server
 
 
 @pytest.mark.parametrize("command", [("simulate", "--seed"), ("hunt", "--seeds=1", "--first-seed")])
-def test_an_error_in_a_handler_is_told_by_handler_seed_and_time(command, monkeypatch, capsys):
+def test_handler_error_reports_handler_seed_and_time(command, monkeypatch, capsys):
     def on_start(self):
         self.missing = {}["nobody"]
 
@@ -19,7 +19,7 @@ def test_an_error_in_a_handler_is_told_by_handler_seed_and_time(command, monkeyp
     assert failed.value.__notes__ == [told.strip()], "every other traceback has it, too"
 
 
-def test_a_slip_of_the_user_stays_one_sentence(capsys):
+def test_usage_error_prints_no_extra_output(capsys):
     with pytest.raises(CommandError):
         call_command("simulate")
     assert capsys.readouterr().err == ""

@@ -1,4 +1,4 @@
-"""Histories as people bring them: in any encoding, packed, as a folder of Jepsen's store, and with what they say themselves."""
+"""Reading user-supplied histories: any encoding, archives, Jepsen store directories, and settings inferred from the content."""
 
 import bz2
 import gzip
@@ -52,18 +52,18 @@ def test_a_text_is_read_in_any_usual_encoding(encoding):
 
 @pytest.mark.parametrize("pack", [gzip.compress, bz2.compress, lzma.compress, lambda text: zipped({"mine.txt": text}),
                                   lambda text: tarred({"mine.txt": text.decode()})])
-def test_a_packed_file_is_unpacked(pack):
+def test_compressed_file_is_read(pack):
     assert texts(pack(TOLD.encode())) == [Text("", TOLD)]
 
 
 @pytest.mark.parametrize("pack", [zipped, tarred, lambda members: tarred(members, "w")])
-def test_of_a_packed_store_each_test_is_one_history(pack):
+def test_store_archive_yields_one_history_per_test(pack):
     found = histories(texts(pack(STORE)))
     assert [entry.name for entry in found] == TESTS
     assert [len(entry.history.operations) for entry in found] == [1, 1]
 
 
-def test_a_folder_of_a_store_is_judged_from_the_command_line_and_links_are_passed_over(tmp_path):
+def test_judge_checks_store_directory_and_skips_symlinks(tmp_path):
     for name, text in STORE.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text)
@@ -83,7 +83,7 @@ NONE = "No history found. A Jepsen store directory should contain history.edn, h
     (zipped({"history.txt": TOLD})[:-30], "This archive is corrupt or password-protected."),
     (b"\x89PNG\r\n\x1a\n\x00\xff\xfe\x00", "This is not a text file. Use a history file such as history.edn, history.txt or jepsen.log."),
 ], ids=["no history", "no text in it", "cut off", "damaged", "a picture"])
-def test_what_holds_no_history_gets_its_cause_in_a_sentence(content, said):
+def test_file_without_history_is_rejected_with_reason(content, said):
     with pytest.raises(Mistake) as caught:
         texts(content)
     assert str(caught.value) == said
@@ -92,7 +92,7 @@ def test_what_holds_no_history_gets_its_cause_in_a_sentence(content, said):
 @pytest.mark.parametrize("pack", [gzip.compress, lambda text: zipped({"history.edn": text}),
                                   lambda text: tarred({"history.edn": text.decode()}),
                                   lambda text: tarred({"log": text.decode() * 20, "history.edn": ""})])
-def test_what_grows_too_large_is_refused_before_it_is_unpacked_whole(pack, monkeypatch):
+def test_decompression_bomb_is_rejected_early(pack, monkeypatch):
     read = []
     limited = files._limited
     monkeypatch.setattr(files, "_limited", lambda file, most: read.append(most) or limited(file, most))
@@ -101,7 +101,7 @@ def test_what_grows_too_large_is_refused_before_it_is_unpacked_whole(pack, monke
     assert caught.value.status == 413 and all(most <= 100_000 for most in read)
 
 
-def test_a_mistake_in_one_of_several_histories_names_it():
+def test_error_names_the_invalid_history():
     with pytest.raises(Mistake) as caught:
         histories(texts(zipped({"a/history.txt": TOLD, "b/history.edn": "{:type :ok, :process 0, :f :read}"})))
     assert str(caught.value) == "b: Line 1: process 0 completes an operation that it never invoked."
@@ -120,30 +120,30 @@ def judged(tmp_path, text, *more):
     return 0, out.getvalue().splitlines()
 
 
-def test_what_a_register_held_at_first_is_found_out_with_a_word_where_only_one_value_fits(tmp_path):
+def test_unique_initial_register_value_is_inferred_and_reported(tmp_path):
     code, lines = judged(tmp_path, BEGINS_AT_0)
     assert code == 0 and lines[1] == "initial value: 0, the only one consistent with the history (override with --initial)"
     assert judged(tmp_path, BEGINS_AT_0, "--initial", "5")[0] == 1 and judged(tmp_path, BEGINS_AT_0, "--initial", "0")[0] == 0
 
 
 @pytest.mark.parametrize("text", [
-    "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 2\n",  # after a write it cannot be the first value
-    "0 :invoke :read nil\n0 :ok :read 2\n1 :invoke :read nil\n1 :ok :read 3\n",  # two of them
-    "0 :invoke :read nil\n0 :ok :read 2\n1 :invoke :read nil\n1 :ok :read nil\n",  # null, too
-    "0 :invoke :read nil\n1 :invoke :write 3\n1 :fail :write 3\n0 :ok :read 3\n",  # a write that failed and was seen
+    "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read 2\n",  # a read after a write cannot return the initial value
+    "0 :invoke :read nil\n0 :ok :read 2\n1 :invoke :read nil\n1 :ok :read 3\n",  # two different initial values
+    "0 :invoke :read nil\n0 :ok :read 2\n1 :invoke :read nil\n1 :ok :read nil\n",  # null also counts as a value
+    "0 :invoke :read nil\n1 :invoke :write 3\n1 :fail :write 3\n0 :ok :read 3\n",  # a failed write was read
 ])
-def test_no_first_value_is_made_up_to_explain_what_is_wrong(tmp_path, text):
+def test_initial_value_is_not_inferred_to_hide_violation(tmp_path, text):
     code, lines = judged(tmp_path, text)
     assert code == 1 and not lines[1].startswith("initial value:")
 
 
-def test_a_read_of_null_says_nothing_where_null_was_never_there():
+def test_null_read_is_ignored_if_register_was_never_null():
     text = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n"
     first, = histories([Text("", text)], Hints(initial=(0,)))
     assert [operation.f for operation in first.history.operations] == ["write", "nop"]
 
 
-def test_what_the_operations_are_done_to_can_be_said(tmp_path):
+def test_data_type_can_be_overridden(tmp_path):
     text = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n0 :invoke :dequeue nil\n0 :ok :dequeue 2\n"
     code, lines = judged(tmp_path, text)
     assert code == 1 and lines[1] == "data type: queue (override with --object)"
@@ -153,18 +153,18 @@ def test_what_the_operations_are_done_to_can_be_said(tmp_path):
         judged(tmp_path, text, "--object", "stack")
 
 
-def test_an_answer_that_is_not_there_says_nothing_of_a_counter(tmp_path):
+def test_null_counter_read_is_ignored(tmp_path):
     text = "0 :invoke :add 1\n0 :ok :add 1\n1 :invoke :read nil\n1 :ok :read nil\n2 :invoke :read nil\n2 :ok :read 1\n"
     assert judged(tmp_path, text)[0] == 0
 
 
-def test_an_operation_of_our_own_json_may_have_no_end():
+def test_native_json_operation_may_be_incomplete():
     row = {"id": 0, "client": "a", "f": "write", "value": 1, "invoked_ns": 0, "completed_ns": None, "outcome": "info"}
     found, = histories([Text("", json.dumps(row))])
     assert found.history.operations[0].outcome == "info"
 
 
-def test_a_file_without_a_name_in_an_archive_is_passed_over():
+def test_unnamed_archive_member_is_skipped():
     nameless = io.BytesIO()
     with zipfile.ZipFile(nameless, "w") as archive:
         archive.writestr(zipfile.ZipInfo(""), "")

@@ -10,7 +10,7 @@ SKEW = "\n".join(json.dumps({"type": kind, "process": process, "f": "txn", "valu
 SINGLE = SKEW.replace('["r", "x", null], ', "").replace('["r", "y", null], ', "")
 
 
-def test_every_isolation_level_is_told_and_the_anomaly_with_its_steps(tmp_path):
+def test_reports_every_isolation_level_and_anomaly_steps(tmp_path):
     code, text = judged(tmp_path, SKEW)
     lines = text.splitlines()
     assert code == 1 and lines[0] == "2 transactions from 2 clients"
@@ -21,7 +21,7 @@ def test_every_isolation_level_is_told_and_the_anomaly_with_its_steps(tmp_path):
                          "    T1 read null from y and did not see 1, which T0 wrote."]
 
 
-def test_one_level_may_be_asked_for(tmp_path):
+def test_one_level_can_be_selected(tmp_path):
     code, text = judged(tmp_path, SKEW, "--model", "snapshot-isolation", "--json")
     answer, = json.loads(text)
     assert code == 0 and [row["model"] for row in answer["verdicts"]] == ["snapshot-isolation"]
@@ -29,6 +29,6 @@ def test_one_level_may_be_asked_for(tmp_path):
         (0, 1, "rw", "x"), (1, 0, "rw", "y")]
 
 
-def test_transactions_of_one_operation_are_judged_as_operations_too(tmp_path):
+def test_single_op_transactions_are_checked_for_linearizability(tmp_path):
     code, text = judged(tmp_path, SINGLE)
     assert code == 0 and "linearizable: yes" in text and "strict-serializable: yes" in text

@@ -1,4 +1,4 @@
-"""Built-in Scenarios are computed while nobody waits, and open at once."""
+"""Built-in scenarios are precomputed while no user is waiting, and open instantly."""
 
 import pytest
 
@@ -14,7 +14,7 @@ DOCUMENTS = [DOCUMENT, DOCUMENT | {"seed": 8}]
 
 @pytest.fixture(autouse=True)
 def waiting(monkeypatch):
-    """How many tasks somebody waits for: waiting[0]."""
+    """waiting[0] is the number of queued user tasks."""
     count = [0]
     broker = type("Broker", (), {"llen": lambda self, queue: count[0] if queue == "distviz" else 0})()
     monkeypatch.setattr(preparation, "connection", lambda: broker)
@@ -30,7 +30,7 @@ def prepare_all() -> list[int]:
     return places
 
 
-def test_what_was_prepared_opens_at_once_for_everybody(who, member, queued):
+def test_precomputed_run_opens_instantly_for_all_users(who, member, queued):
     assert prepare_all() == [0, 1, 2, None] and not queued
     made = [service.create_run(document, person) for document in DOCUMENTS for person in (who, member)]
     assert_whole(*made)
@@ -46,7 +46,7 @@ def test_nothing_is_prepared_twice(who, queued):
     assert Run.objects.count() == 2
 
 
-def test_whoever_asks_for_something_goes_first(who, other, queued, waiting, monkeypatch):
+def test_preparation_yields_to_user_requests(who, other, queued, waiting, monkeypatch):
     def asked():
         waiting[0] = 1
         followers.append(service.create_run(DOCUMENTS[0], who))
@@ -59,7 +59,7 @@ def test_whoever_asks_for_something_goes_first(who, other, queued, waiting, monk
     assert_whole(*followers)
 
 
-def test_a_new_program_prepares_anew_and_leaves_what_is_in_use(who, monkeypatch):
+def test_new_version_prepares_again_and_keeps_runs_in_use(who, monkeypatch):
     prepare_all()
     used = service.create_run(DOCUMENTS[0], who)
     monkeypatch.setattr(identity, "program", lambda: "a later one")

@@ -1,4 +1,4 @@
-"""Experiments with recorded traffic: each seed is another such day, and a Cell's Run is the very day that was measured."""
+"""Experiments with recorded traffic: each seed resamples a new day, and a cell's run replays exactly the day that was measured."""
 
 import io
 
@@ -31,7 +31,7 @@ def computed(recording: Recording, who: Who, steps: list, **changes: object) -> 
     return made
 
 
-def test_each_seed_is_another_day_and_a_run_shows_it(recording, who, experiment_steps):
+def test_each_seed_resamples_a_day_that_a_run_replays(recording, who, experiment_steps):
     experiment = computed(recording, who, experiment_steps)
     cell = experiment.cells.get()
     assert cell.records[0]["sent"] != cell.records[1]["sent"] and cell.facts["latency_ms"]["mean"]["half"] > 0
@@ -45,7 +45,7 @@ def test_each_seed_is_another_day_and_a_run_shows_it(recording, who, experiment_
     assert any("The intervals cover 95 % of the resampled days" in line for line in said)
 
 
-def test_a_day_is_replayed_exactly_where_that_is_asked_for(recording, who, experiment_steps):
+def test_recording_is_replayed_exactly_without_resampling(recording, who, experiment_steps):
     experiment = computed(recording, who, experiment_steps, config={"arrivals": {"resampled": False}, "strategy": {"name": "round_robin"}})
     cell = experiment.cells.get()
     assert [record["sent"] for record in cell.records] == [600, 600] and cell.facts["latency_ms"]["mean"]["half"] == 0

@@ -1,4 +1,4 @@
-"""Workers are killed, Valkey and PostgreSQL restarted, again and again: nothing is lost, doubled, stuck or different."""
+"""Workers are killed and Valkey and PostgreSQL restarted repeatedly: no work is lost, duplicated or stuck, and no result changes."""
 
 import json
 import os
@@ -24,13 +24,13 @@ from tests.stack import Stack, Visitor, wait_until
 pytestmark = [pytest.mark.stack, pytest.mark.proof]
 ROUNDS = 20
 KILLS = 5
-"""In each round, beside one restart each of Valkey and PostgreSQL: a hundred in all."""
+"""Kills per round, 100 in total. Each round also restarts Valkey and PostgreSQL once."""
 SEEDS = 600
 
 
 @pytest.fixture(scope="module")
 def own(postgres, tmp_path_factory):
-    """A product that keeps its data there, warm."""
+    """A warmed-up stack that stores its data in `postgres`."""
     stack = Stack(tmp_path_factory.mktemp("restarts"), DATABASE_URL=postgres.url).start()
     wait_until(lambda: stack.pids()["worker"] and len(stack.pool()) == 3, what="the pool")
     yield stack
@@ -39,13 +39,13 @@ def own(postgres, tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def expected():
-    """What everything must end with, computed here without any disturbance."""
+    """The expected results, computed in this process without faults."""
     runs = {seed: play.simulate(parse(DOCUMENT), seed)["digest"] for seed in range(3)}
     return runs, hunt.search(hunt.hunted(parse(PROTOCOL), BUG), range(1, SEEDS + 1)), grid(parse(MEASURED), **WANTED)[1]
 
 
 def asked(question: Callable):
-    """The answer, or None while a service is away: a person would look again."""
+    """The response, or None while a service is down; a user would retry."""
     try:
         return question()
     except (URLError, ConnectionError):
@@ -53,7 +53,7 @@ def asked(question: Callable):
 
 
 class Work:
-    """What somebody has started; the addresses of REST at which it is seen."""
+    """The runs, hunt and experiment that a visitor has started, observed through the REST API."""
 
     def __init__(self, visitor: Visitor) -> None:
         self.visitor = visitor
@@ -62,22 +62,22 @@ class Work:
         self.experiment = visitor.post("/api/experiments/", {"document": MEASURED, **WANTED})["id"]
 
     def run(self, seed: int) -> str:
-        """One more Run."""
+        """Start another run."""
         return start(self.visitor, seed)
 
     def go_on(self) -> None:
-        """Wait until something more is done; where all is over, start something more."""
+        """Wait for progress; if everything has finished, start another run first."""
         before = wait_until(self._done, what="an answer")
         if all(over for over, *_rest in before):
             self.runs[wait_until(lambda: asked(lambda: self.run(0)), what="one more run")] = 0
         wait_until(lambda: (now := self._done()) is not None and now != before, what="any progress", every_s=0.1)
 
     def end(self) -> list[dict]:
-        """All of it once it is over."""
+        """Wait until all work has finished and return its state."""
         return wait_until(lambda: (now := asked(self.seen)) and all(row["state"] in FINAL for row in now) and now, 600, "the end", 0.2)
 
     def seen(self) -> list[dict]:
-        """All of it as it is now."""
+        """The current state of all work."""
         paths = [f"hunts/{self.hunt}", f"experiments/{self.experiment}", *(f"runs/{run}" for run in self.runs)]
         return [self.visitor.json(f"/api/{path}/") for path in paths]
 
@@ -87,7 +87,7 @@ class Work:
 
 
 def strike(own: Stack, postgres: Postgres, blow: str, chance: random.Random) -> None:
-    """Kill somebody, or restart a service."""
+    """Kill a process or restart a service."""
     if blow == "postgres":
         postgres.stop(chance.choice((signal.SIGQUIT, signal.SIGINT)))
         time.sleep(chance.uniform(0, LAST_MOMENT_S))
@@ -98,10 +98,10 @@ def strike(own: Stack, postgres: Postgres, blow: str, chance: random.Random) -> 
 
 
 def kill(victims: Iterable[int | None]) -> bool:
-    """Whether anybody was still there to be killed."""
+    """Return whether any of the processes still existed to be killed."""
     hit = False
     for victim in filter(None, victims):
-        with suppress(ProcessLookupError):  # it has just ended by itself
+        with suppress(ProcessLookupError):  # it has just exited
             os.kill(victim, signal.SIGKILL)
             hit = True
     return hit
@@ -109,7 +109,7 @@ def kill(victims: Iterable[int | None]) -> bool:
 
 @pytest.mark.proof
 @pytest.mark.parametrize("number", range(ROUNDS))
-def test_nothing_is_lost_doubled_stuck_or_different(own, postgres, expected, number):
+def test_results_are_intact_after_kills_and_restarts(own, postgres, expected, number):
     chance = random.Random(number)
     blows = ["valkey", "postgres", "worker", *chance.choices(("child", "children"), k=KILLS - 1)]
     chance.shuffle(blows)
@@ -118,7 +118,7 @@ def test_nothing_is_lost_doubled_stuck_or_different(own, postgres, expected, num
     for blow in blows:
         work.go_on()
         wait_until(lambda: own.pids().get("worker") and own.pool(), what="a worker to kill")
-        time.sleep(chance.uniform(0, LAST_MOMENT_S))  # the moment itself is what is tried
+        time.sleep(chance.uniform(0, LAST_MOMENT_S))  # the timing of the fault is what is under test
         strike(own, postgres, blow, chance)
     hunted, measured, *runs = work.end()
     digests, searched, cells = expected

@@ -1,4 +1,4 @@
-"""Once the operator has set a time, old work that nobody keeps, shares or builds upon is deleted; nothing else is."""
+"""If the operator sets a retention period, old work that is not kept, shared or depended on is deleted; nothing else is."""
 
 from datetime import timedelta
 from io import BytesIO
@@ -23,14 +23,14 @@ def month(settings):
 
 
 def age(*things, days=31, state="done"):
-    """Make `things` so old, and done."""
+    """Backdate `things` by `days` and set the state of their runs."""
     for thing in things:
         type(thing).objects.filter(pk=thing.pk).update(created=timezone.now() - timedelta(days=days))
         runs = thing.runs if isinstance(thing, Comparison) else Run.objects.filter(pk=thing.pk)
         runs.update(state=state)
 
 
-def test_old_work_goes_with_its_traces(run, who):
+def test_expiry_deletes_runs_and_traces(run, who):
     Segment.objects.create(run=run, number=0, from_ns=0, until_ns=1, payload=b"trace")
     comparison = service.create_comparison(DOCUMENT, LANES, who)
     age(run, comparison)
@@ -39,14 +39,14 @@ def test_old_work_goes_with_its_traces(run, who):
     assert not Run.objects.exists() and not Comparison.objects.exists() and not Segment.objects.exists()
 
 
-def test_without_a_time_nothing_goes(run, settings):
+def test_nothing_expires_if_unset(run, settings):
     age(run, days=5000)
     settings.DISTVIZ_KEEP_DAYS = None
     assert delete_expired() == 0 and Run.objects.exists() and not service.last_days(Run, [run.pk])
 
 
 @pytest.mark.parametrize("reason", ["young", "shared by link", "public", "kept", "still computed", "computed ahead", "found by a hunt"])
-def test_what_somebody_needs_stays(run, who, reason):
+def test_needed_runs_do_not_expire(run, who, reason):
     age(run, days=29 if reason == "young" else 31, state="running" if reason == "still computed" else "done")
     if reason == "kept":
         service.set_kept(run, True, who)
@@ -59,7 +59,7 @@ def test_what_somebody_needs_stays(run, who, reason):
     assert delete_expired() == 0 and Run.objects.exists()
 
 
-def test_the_past_of_a_branch_goes_only_after_it(run, who):
+def test_parent_expires_only_after_its_branch(run, who):
     branch = service.branch(run, 1_000_000_000, CRASH, who)
     age(run)
     assert delete_expired() == 0
@@ -67,7 +67,7 @@ def test_the_past_of_a_branch_goes_only_after_it(run, who):
     assert delete_expired() == 2
 
 
-def test_only_its_maker_keeps_a_run(run, who, other):
+def test_only_owner_can_keep_a_run(run, who, other):
     service.set_visibility(run, "unlisted", who)
     with pytest.raises(Forbidden):
         service.set_kept(run, True, other)
@@ -76,7 +76,7 @@ def test_only_its_maker_keeps_a_run(run, who, other):
     assert Run.objects.get().kept is None
 
 
-def test_who_has_stored_all_that_one_may_starts_nothing_more(run, who, other, settings):
+def test_full_storage_quota_blocks_new_work(run, who, other, settings):
     settings.DISTVIZ_QUOTA_MB = 1
     Run.objects.update(trace_bytes=2**20 - 1, state="done")
     assert service.create_run(DOCUMENT, who, 8)
@@ -90,7 +90,7 @@ def test_who_has_stored_all_that_one_may_starts_nothing_more(run, who, other, se
     assert service.create_run(DOCUMENT, other)
 
 
-def test_a_limit_that_is_no_number_is_refused(monkeypatch):
+def test_non_numeric_limit_is_rejected(monkeypatch):
     monkeypatch.setenv("DISTVIZ_KEEP_DAYS", "0")
     assert environment.limit("DISTVIZ_KEEP_DAYS") is None
     monkeypatch.setenv("DISTVIZ_KEEP_DAYS", "90")

@@ -1,4 +1,4 @@
-"""Segments for readers of version 1: whole values, where today's tell what came and went."""
+"""Segments for version 1 readers: full values, where the current version stores deltas."""
 
 import zlib
 from itertools import pairwise
@@ -21,14 +21,14 @@ def played(key: str) -> list[Segment]:
 
 
 def released(payload: bytes) -> dict:
-    """A payload as a reader of version 1 takes it: without a word of edits."""
+    """Decode a payload as a version 1 reader does, with no support for edits."""
     whole = msgpack.unpackb(zlib.decompress(payload))
     assert whole["v"] == 1
     return whole
 
 
 def end_of(window: dict) -> dict:
-    """What the nodes hold at the end of a window, by their id."""
+    """The state of each node at the end of a window, by node id."""
     tables, nodes = window["tables"], list(window["keyframe"]["nodes"])
     nodes += [row["node"] for row in tables["joined"]]
     held = {node["id"]: (dict(node["fields"]), dict(node["durable"])) for node in nodes}
@@ -44,7 +44,7 @@ def end_of(window: dict) -> dict:
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", SCENARIOS)
-def test_version_1_has_the_values_that_fields_had(key):
+def test_version_1_has_full_field_values(key):
     segments = played(key)
     payloads = [codec.pack(segment) for segment in segments]
     assert 2 in map(codec.version, payloads)
@@ -58,12 +58,12 @@ def test_version_1_has_the_values_that_fields_had(key):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", SCENARIOS)
-def test_both_versions_are_read_as_the_same(key):
+def test_both_versions_decode_identically(key):
     for payload in computed(library.builtin()[key].document()).payloads:
         np.testing.assert_equal(codec.unpack(payload) | {"v": 1}, codec.unpack(codec.written_out(payload)))
 
 
-def test_a_segment_without_edits_is_what_it_was_in_version_1():
+def test_segment_without_edits_is_encoded_as_version_1():
     samples = {"t_ns": np.array([1.5], "f8")}
     changes = [{"at_ns": 1, "node": "a", "field": "x", "value": [1], "event": 0}]
     payload = codec.pack(Segment(3, 0, 9, {"nodes": []}, {"changes": changes, "samples": samples, "meta": {"seen": 1}}))
@@ -73,7 +73,7 @@ def test_a_segment_without_edits_is_what_it_was_in_version_1():
         "tables": {"changes": changes, "samples": {"t_ns": {"t": "f8", "b": samples["t_ns"].tobytes()}}}}), 1)
 
 
-def test_what_would_be_endless_in_version_1_is_refused(monkeypatch):
+def test_oversized_version_1_conversion_is_rejected(monkeypatch):
     payload = next(payload for payload in computed(library.builtin()["raft-membership"].document()).payloads if codec.version(payload) == 2)
     monkeypatch.setattr(codec, "WRITTEN_OUT_AT_MOST", 100)
     with pytest.raises(Mistake) as refused:

@@ -1,4 +1,4 @@
-"""Runs that ask for the same are computed once and share what is stored, whatever becomes of each of them."""
+"""Identical runs are computed once and share their stored trace, whatever happens to any one of them."""
 
 import itertools
 import random
@@ -25,12 +25,12 @@ pytestmark = pytest.mark.django_db
 MS = 1_000_000
 DOCUMENT = LONG | {"duration_s": 0.02}
 WHOLE = 20
-"""Segments of a Run."""
+"""Segments per run."""
 
 
 @pytest.fixture(autouse=True)
 def quick(monkeypatch):
-    """The system that computes nothing, a database write for every Segment, and a broker that is there."""
+    """A stub system that computes nothing, one database write per segment, and an available broker."""
     monkeypatch.setattr(worker.play, "prepare", lambda document, seed, journal, inputs: Playing(document, seed, journal))
     monkeypatch.setattr(worker, "BATCH_S", -1.0)
     monkeypatch.setattr(simulation, "WINDOWS_AT_MOST", WHOLE)
@@ -39,7 +39,7 @@ def quick(monkeypatch):
 
 @pytest.fixture(autouse=True)
 def at_once(monkeypatch):
-    """What is to be done after a transaction is done: a test is one."""
+    """Run on_commit callbacks immediately, because each test is a single transaction."""
     monkeypatch.setattr(transaction, "on_commit", lambda deed: deed())
 
 
@@ -50,7 +50,7 @@ def run(who):
 
 
 def work(queued: list) -> None:
-    """Do what is queued, as the workers do."""
+    """Execute the queued runs as workers would."""
     while queued:
         key = queued.pop(0)
         worker.execute(key, f"task of {key}", alone=False)
@@ -62,7 +62,7 @@ def payloads(run: Run) -> list[bytes]:
 
 
 def computed(run: Run) -> list[bytes]:
-    """What `run` must show: computed here, without a database."""
+    """The expected payloads of `run`, computed without a database."""
     document = parse(run.document)
     return [codec.pack(segment) for segment in Playing(document, run.seed, [worker.Action(**action) for action in run.journal]).segments()]
 
@@ -72,7 +72,7 @@ def assert_whole(*runs: Run) -> None:
         assert payloads(run) == computed(run) and run.state == "done" and run.summary["digest"] == run.digest
 
 
-def test_what_is_known_is_there_at_once_and_stored_once(run, other, queued):
+def test_identical_run_reuses_stored_trace(run, other, queued):
     work(queued)
     again = service.create_run(DOCUMENT | {"title": "Under another title", "text": "And with a text"}, other)
     assert again.state == "done" and not queued
@@ -83,12 +83,12 @@ def test_what_is_known_is_there_at_once_and_stored_once(run, other, queued):
 @pytest.mark.parametrize("change", [
     {"warm_up_s": 0.01}, {"duration_s": 0.03}, {"config": DOCUMENT["config"] | {"servers": [{"count": 5}]}},
     {"actions": [{"at_ns": MS, **CRASH}]}, {"objective": {"percentile": 0.9, "below_ms": 100}}], ids=lambda change: next(iter(change)))
-def test_whatever_changes_the_answer_is_computed(run, who, queued, change):
+def test_changed_inputs_are_recomputed(run, who, queued, change):
     work(queued)
     assert service.create_run(DOCUMENT | change, who).state == "queued"
 
 
-def test_another_seed_journal_or_program_is_computed(run, who, queued, monkeypatch):
+def test_new_seed_journal_or_code_is_recomputed(run, who, queued, monkeypatch):
     work(queued)
     assert service.create_run(DOCUMENT, who, 8).state == "queued"
     assert service.create_run(DOCUMENT, who, journal=[{"at_ns": MS, **CRASH}]).state == "queued"
@@ -96,7 +96,7 @@ def test_another_seed_journal_or_program_is_computed(run, who, queued, monkeypat
     assert service.create_run(DOCUMENT, who).state == "queued"
 
 
-def test_what_is_being_computed_is_followed_live(run, other, queued, announced, monkeypatch):
+def test_duplicate_follows_running_run_live(run, other, queued, announced, monkeypatch):
     followers = []
     after(monkeypatch, 8, lambda: followers.append(service.create_run(DOCUMENT, other)))
     work(queued)
@@ -108,7 +108,7 @@ def test_what_is_being_computed_is_followed_live(run, other, queued, announced, 
     assert Segment.objects.count() == WHOLE
 
 
-def test_two_that_are_queued_together_are_computed_once(run, other, queued, monkeypatch):
+def test_queued_duplicates_are_computed_once(run, other, queued, monkeypatch):
     twin = service.create_run(DOCUMENT, other)
     assert queued == [run.pk, twin.pk]
     after(monkeypatch, 10, lambda: worker.execute(twin.pk, "another task", alone=False))
@@ -118,7 +118,7 @@ def test_two_that_are_queued_together_are_computed_once(run, other, queued, monk
 
 
 @pytest.mark.parametrize("first", [0, 1])
-def test_a_killed_worker_costs_no_follower_anything_but_time(run, other, queued, monkeypatch, first):
+def test_follower_completes_after_worker_is_killed(run, other, queued, monkeypatch, first):
     twins = [run, service.create_run(DOCUMENT, other)]
     queued.clear()
 
@@ -138,7 +138,7 @@ def test_a_killed_worker_costs_no_follower_anything_but_time(run, other, queued,
     assert Segment.objects.count() == WHOLE
 
 
-def test_followers_go_on_when_a_run_is_cancelled(run, who, other, queued, monkeypatch):
+def test_followers_continue_after_cancellation(run, who, other, queued, monkeypatch):
     followers = []
 
     def cancel():
@@ -156,7 +156,7 @@ def test_followers_go_on_when_a_run_is_cancelled(run, who, other, queued, monkey
 
 @pytest.mark.quick_rows("order5")
 @pytest.mark.parametrize("order", list(itertools.permutations(range(3))))
-def test_whoever_goes_takes_nothing_from_others_and_the_last_leaves_nothing(run, who, other, queued, order):
+def test_shared_trace_is_deleted_only_with_last_run(run, who, other, queued, order):
     work(queued)
     runs = [run, service.create_run(DOCUMENT, other), service.create_run(DOCUMENT, who)]
     for place, number in enumerate(order):
@@ -166,7 +166,7 @@ def test_whoever_goes_takes_nothing_from_others_and_the_last_leaves_nothing(run,
     assert not Loan.objects.exists()
 
 
-def test_the_end_of_an_account_takes_nothing_from_others(member, other, queued):
+def test_account_deletion_keeps_shared_traces(member, other, queued):
     runs = [service.create_run(DOCUMENT, member) for _ in range(3)]
     work(queued)
     shown = service.create_run(DOCUMENT, other)
@@ -176,7 +176,7 @@ def test_the_end_of_an_account_takes_nothing_from_others(member, other, queued):
     assert_whole(shown)
 
 
-def test_a_larger_budget_shows_nothing_to_those_who_have_less(staff, who, other, queued, monkeypatch):
+def test_shared_trace_does_not_bypass_smaller_budget(staff, who, other, queued, monkeypatch):
     monkeypatch.setitem(BUDGETS, "visitor", BUDGETS["visitor"].__class__(**{
         name: getattr(BUDGETS["visitor"], name) for name in BUDGETS["visitor"].__slots__} | {"events": 10_500}))
     whole = service.create_run(DOCUMENT, staff)
@@ -192,7 +192,7 @@ def test_a_larger_budget_shows_nothing_to_those_who_have_less(staff, who, other,
     assert_whole(whole)
 
 
-def test_who_may_have_more_goes_on_where_a_smaller_budget_ends(staff, who, queued, monkeypatch):
+def test_follower_with_larger_budget_runs_to_completion(staff, who, queued, monkeypatch):
     small = service.create_run(DOCUMENT, who)
     equal, large = [], []
     Run.objects.update(budget_events=10_500)
@@ -211,7 +211,7 @@ def test_who_may_have_more_goes_on_where_a_smaller_budget_ends(staff, who, queue
     assert service.create_run(DOCUMENT, staff).state == "done"
 
 
-def test_sharing_tells_nothing_of_others(run, who, other, queued):
+def test_sharing_leaks_no_user_data(run, who, other, queued):
     work(queued)
     run.refresh_from_db()
     again = service.create_run(DOCUMENT | {"title": "Mine"}, other)
@@ -241,7 +241,7 @@ def test_with_private_traces_a_stranger_does_not_follow_a_run_that_is_being_comp
     assert Segment.objects.count() == 2 * WHOLE
 
 
-def test_a_branch_that_is_known_is_not_computed_again(run, who, other, queued):
+def test_identical_branch_is_not_recomputed(run, who, other, queued):
     work(queued)
     run.refresh_from_db()
     service.set_visibility(run, "unlisted", who)
@@ -256,7 +256,7 @@ def test_a_branch_that_is_known_is_not_computed_again(run, who, other, queued):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("seed", range(5))
-def test_whatever_happens_everybody_ends_with_the_whole_trace(who, other, queued, monkeypatch, seed):
+def test_all_traces_complete_under_random_interleavings(who, other, queued, monkeypatch, seed):
     chance, made = random.Random(seed), []
     flush = worker.Store.flush
 
@@ -280,7 +280,7 @@ def test_whatever_happens_everybody_ends_with_the_whole_trace(who, other, queued
             queued.append(key)
 
     def happens(deed):
-        with suppress(service.Mistake):  # too many at a time
+        with suppress(service.Mistake):  # too many concurrent runs
             deed()
 
     def another_worker():

@@ -1,4 +1,4 @@
-"""What a whole class asks for at once is computed once."""
+"""Single-flight: identical concurrent requests, such as those of a whole class, are computed once."""
 
 from concurrent.futures import ThreadPoolExecutor
 from threading import Event
@@ -8,7 +8,7 @@ import pytest
 from simulator.runs.deduplication.single_flight import SingleFlight
 
 
-def test_who_asks_meanwhile_waits_for_the_same_answer():
+def test_concurrent_callers_share_one_result():
     asked, may, made = Event(), Event(), []
 
     def make():
@@ -27,7 +27,7 @@ def test_who_asks_meanwhile_waits_for_the_same_answer():
     assert made == [1]
 
 
-def test_what_failed_is_asked_anew_and_old_answers_go():
+def test_errors_are_not_cached_and_old_results_evicted():
     together = SingleFlight(2)
     with pytest.raises(ZeroDivisionError):
         together.answer("a", lambda: 1 // 0)

@@ -1,4 +1,4 @@
-"""How long an experiment may take is told from what a worker measured, and from how long the last ones took."""
+"""An experiment's duration is estimated from a worker's measurement and the durations of recent experiments."""
 
 from datetime import timedelta
 
@@ -14,39 +14,39 @@ pytestmark = pytest.mark.django_db
 
 
 class Kept(dict):
-    """A Redis that keeps what it is told."""
+    """An in-memory fake of Redis."""
 
     set = dict.__setitem__
 
 
 @pytest.fixture
 def kept(monkeypatch):
-    """Where the Pace is kept."""
+    """The fake Redis that stores the Pace."""
     store = Kept()
     monkeypatch.setattr(speed, "connection", lambda: store)
     return store
 
 
 def took(seconds: float, replications: int, requests: int) -> None:
-    """An experiment that is done."""
+    """Create a finished experiment."""
     now = timezone.now()
     Experiment.objects.create(document={}, plan={}, state=State.DONE, started=now - timedelta(seconds=seconds), finished=now,
                               done=replications, requests=requests, engine_version=ENGINE_VERSION, budget_events=0)
 
 
-def test_a_worker_measures_what_a_replication_and_a_request_cost(kept):
+def test_worker_measures_replication_and_request_cost(kept):
     pace = speed.measure()
     assert 0 < pace.request_s < 1e-3 and pace.replication_s >= 0 and speed.expected() == pace
 
 
-def test_the_last_experiments_say_how_much_slower_it_is(kept):
+def test_recent_experiments_scale_the_estimate(kept):
     kept.set(speed.KEY, '{"start_s": 3, "replication_s": 0.01, "request_s": 1e-6}')
-    took(speed.START_S + 40, replications=1000, requests=10_000_000)  # alone that would be 20 s
+    took(speed.START_S + 40, replications=1000, requests=10_000_000)  # the measured pace predicts 20 s
     found = speed.expected()
     assert (found.replication_s, found.request_s) == (pytest.approx(0.02, rel=1e-3), pytest.approx(2e-6, rel=1e-3))
 
 
-def test_where_nothing_was_measured_or_nobody_can_be_asked_nothing_is_said(kept, monkeypatch):
+def test_no_estimate_without_measurement_or_redis(kept, monkeypatch):
     assert speed.expected() is None
 
     def away():

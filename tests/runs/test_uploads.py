@@ -15,7 +15,7 @@ LOG = b"time,work\n" + b"".join(b"%d.5,0.010\n" % second for second in range(200
 
 @pytest.fixture
 def in_a_job():
-    """As while a request is served."""
+    """Run in the same context as a web request."""
     with web_jobs.serving(web_jobs.Client("somebody")):
         yield
     web_jobs.places.close()
@@ -30,7 +30,7 @@ def test_a_job_gives_the_same_preview(in_a_job, who, content):
 
 
 @pytest.mark.proof
-def test_a_mistake_comes_back_whole_and_can_be_told_in_any_language(in_a_job, who):
+def test_job_error_keeps_its_fields_and_is_translatable(in_a_job, who):
     with pytest.raises(Mistake) as mistake:
         service.preview_recording(io.BytesIO(b"PK\3\4" + LOG), "log.zip", None, who)
     assert (mistake.value.field, mistake.value.status) == ("file", 400)

@@ -1,4 +1,4 @@
-"""A worker that starts for the first time can do all that is usual at once, while one process compiles."""
+"""On its first start, a worker can run all common tasks immediately while one process compiles."""
 
 from fcntl import LOCK_EX, LOCK_NB, flock
 from types import SimpleNamespace
@@ -15,7 +15,7 @@ from simulator.systems.load_balancer import series
 from simulator.systems.load_balancer.kernel import compilation
 
 
-def test_a_worker_begins_without_compiling(tmp_path, settings, monkeypatch):
+def test_worker_starts_without_compiling(tmp_path, settings, monkeypatch):
     settings.VAR = tmp_path
     monkeypatch.setattr(compiled, "elsewhere", [False])
     monkeypatch.setattr(compilation, "is_there", lambda _strategy, _state: False)
@@ -49,7 +49,7 @@ def test_only_one_process_compiles_at_a_time(tmp_path, settings, monkeypatch):
 
 
 @pytest.mark.proof
-def test_what_is_compiled_quickly_comes_first(monkeypatch):
+def test_quick_compilation_runs_first(monkeypatch):
     monkeypatch.setattr(compiled, "quickly", [False])
     monkeypatch.setattr(warm, "begin", lambda: 0.0)
     monkeypatch.setattr(warm, "replay", lambda: None)
@@ -60,7 +60,7 @@ def test_what_is_compiled_quickly_comes_first(monkeypatch):
     assert asked == sorted(asked, reverse=True) and set(asked) == {True, False}
 
 
-def test_a_compiler_that_was_killed_is_started_again_until_it_is_done(monkeypatch):
+def test_killed_compiler_is_restarted_until_it_succeeds(monkeypatch):
     codes = [-9, -9, 0, 1]
     monkeypatch.setattr(process, "BACKOFF_S", (0.0,))
     monkeypatch.setattr(process, "start", lambda: SimpleNamespace(wait=lambda: codes.pop(0)))
@@ -69,7 +69,7 @@ def test_a_compiler_that_was_killed_is_started_again_until_it_is_done(monkeypatc
 
 
 @pytest.mark.proof
-def test_the_first_runs_need_no_more_than_the_lean_kernel(monkeypatch):
+def test_first_runs_need_only_the_lean_kernel(monkeypatch):
     from simulator.systems.load_balancer.kernel import lean
     plain, asked = lean.is_plain, []
     monkeypatch.setattr(lean, "is_plain", lambda state: asked.append(plain(state)) or asked[-1])
@@ -77,7 +77,7 @@ def test_the_first_runs_need_no_more_than_the_lean_kernel(monkeypatch):
     assert asked and all(asked)
 
 
-def test_what_plays_a_log_by_endpoint_is_lean_and_ready_before_the_rest(monkeypatch):
+def test_per_endpoint_replay_warms_up_a_lean_kernel(monkeypatch):
     from simulator.systems.load_balancer.kernel import lean
     settled, asked = lean.settled, []
     monkeypatch.setattr(lean, "settled", lambda state: asked.append(settled(state)) or asked[-1])
@@ -85,7 +85,7 @@ def test_what_plays_a_log_by_endpoint_is_lean_and_ready_before_the_rest(monkeypa
     assert [dict(rules).get("kinds", "counted") for rules in asked] == ["counted"] and asked[0]
 
 
-def test_what_measures_experiments_is_ready_before_anybody_asks_for_one(monkeypatch):
+def test_experiment_measurement_kernel_is_precompiled(monkeypatch):
     asked = []
     monkeypatch.setattr(compiled, "quickly", [False])
     monkeypatch.setattr(warm, "begin", lambda: 0.0)

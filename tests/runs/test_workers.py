@@ -1,4 +1,4 @@
-"""Who waits is told when no worker answers, and when one does again."""
+"""Waiting users are notified when no worker is available, and when one is available again."""
 
 import pytest
 
@@ -11,11 +11,11 @@ from tests.runs.test_experiments import WANTED
 
 @pytest.fixture(autouse=True)
 def _asked_anew(monkeypatch):
-    """No answer is remembered."""
+    """Disable caching of the worker count."""
     monkeypatch.setattr(workers, "CACHE_S", 0)
 
 
-def test_each_worker_is_counted_once_and_for_as_long_as_it_is_heard(valkey, monkeypatch):
+def test_worker_is_counted_once_until_heartbeat_expires(valkey, monkeypatch):
     assert workers.live_count() == 0
     for name in ("one", "other", "one"):
         workers.heartbeat(name)
@@ -27,7 +27,7 @@ def test_each_worker_is_counted_once_and_for_as_long_as_it_is_heard(valkey, monk
     assert announce.connection().zcard(workers.KEY) == 1, "whoever is gone is forgotten"
 
 
-def test_whatever_waits_says_whether_a_worker_answers(valkey, who, db):
+def test_queued_work_reports_worker_availability(valkey, who, db):
     hunt = service.create_hunt(PROTOCOL, who, 10, config=BUG)
     made = (service.create_run(DOCUMENT, who), hunt, service.create_experiment(DOCUMENT, who, WANTED))
     shown = {Run: service.run_json, Hunt: service.hunt_json, Experiment: service.experiment_entry}
@@ -44,7 +44,7 @@ def test_whatever_waits_says_whether_a_worker_answers(valkey, who, db):
     assert service.status_key(Run.objects.get(pk=run.pk)) != before, "who follows the run is told"
 
 
-def test_what_is_over_or_under_way_is_not_unattended(run):
+def test_running_or_done_run_is_not_unattended(run):
     for state, expected in (("queued", True), ("running", False), ("done", False)):
         run.state = state
         assert workers.unattended(run) == expected

@@ -1,4 +1,5 @@
-"""Goodness of fit of a sample to a closed form, and independence of two samples. A check errs about once in a million."""
+"""Goodness of fit of a sample to a closed form, and independence of two samples. A check's false-positive rate is about one in a million.
+"""
 
 from collections.abc import Callable
 from math import erfc, exp, factorial, lgamma, log, sqrt
@@ -53,7 +54,9 @@ def normal(deviation=1.0):
 
 
 def discrete(weights):
-    """The numbers from 0 in proportion to `weights`. Each atom is spread evenly over its step, which makes the transform uniform."""
+    """Integers from 0, with probabilities proportional to `weights`. Each atom is spread evenly over its step, which makes the transform
+    uniform.
+    """
     mass = np.asarray(weights, float) / np.sum(weights)
     above = np.cumsum(mass[::-1])[::-1] - mass
 

@@ -1,7 +1,7 @@
 """Every sampler against its closed form: support, mean, goodness of fit, and both tails to 1 in 10,000.
 
-The quick run finds gross faults; the proof has enough draws for p99.99, except in rows with a high `cost`. Those
-use a function that a cheaper row checks to the end.
+The quick run finds gross errors; the `proof` run has enough draws for p99.99, except in rows with a high `cost`. Those use a function that
+a cheaper row checks in full.
 """
 
 from collections.abc import Callable
@@ -47,7 +47,7 @@ NOT_DRAWN = {load.RecordedArrivals, load.RecordedService, balancers.RecordedKeys
 
 
 class Row(NamedTuple):
-    """draw(count) gives about `count` draws. option: the option that it stands for, if any. cost: of a draw, relative to the usual one."""
+    """draw(count) returns about `count` draws. option: the option that the row covers, if any. cost: the relative cost of one draw."""
 
     name: str
     draw: Callable
@@ -357,7 +357,7 @@ def test_a_sampler_follows_its_closed_form(row, count):
     assert fit.misfits(drawn, row.expected) == []
 
 
-def test_every_law_has_a_row():
+def test_every_distribution_has_a_row():
     def with_law(option):
         own = {option} if "law" in option.model_fields and option.__module__.startswith("simulator.") else set()
         return own.union(*map(with_law, option.__subclasses__()))
@@ -375,7 +375,7 @@ def test_the_check_catches_a_slightly_wrong_sampler(wrong):
 
 
 @pytest.mark.parametrize("shape", [0.01, 0.1])
-def test_a_pareto_delay_beyond_any_run_does_not_overflow(shape):
+def test_extreme_pareto_delay_does_not_overflow(shape):
     delay = protocols.MixedDelay(shape=shape)
     assert message_delays(delay, 5000).max() == DELAY_AT_MOST_NS / MS
     assert play.simulate(

@@ -1,4 +1,4 @@
-"""Random streams that should be independent, against each other."""
+"""Pairwise independence of random streams."""
 
 from itertools import combinations
 
@@ -52,7 +52,7 @@ def test_the_first_draws_of_consecutive_seeds_are_independent(count):
 
 
 @pytest.mark.parametrize("count", COUNTS)
-def test_everything_that_is_drawn_for_a_request_is_independent(count):
+def test_all_draws_for_a_request_are_independent(count):
     options = {"client_delay": DELAY, "server_delay": DELAY, "classes": [{}, {}, {}], "sources": {"population": 1000, "skew": 1},
                "balancers": {"count": 4, "placement": "at_random"}}
     rows, other = (traffic.attempts(options, count, seed) for seed in (1, 2))

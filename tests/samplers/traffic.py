@@ -9,7 +9,7 @@ from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.layout import ROW
 
 IDLE = {"arrivals": {"law": "poisson", "rate_per_s": 100}, "servers": [{"count": 4, "slots": 100}], "strategy": {"name": "random"}}
-"""No request ever waits."""
+"""No request is ever queued."""
 
 
 def started(options, seconds, seed=1):
@@ -24,7 +24,7 @@ def attempts(options, count, seed=1):
     run.advance(run.cut.duration_ns)
     run.drain_rows()
     rows = np.concatenate(blocks)
-    rows = rows[rows[:, 1] < 0.99 * run.cut.duration_ns]  # of the last requests, only the quick ones have finished
+    rows = rows[rows[:, 1] < 0.99 * run.cut.duration_ns]  # among the last requests, only the fast ones have finished
     return dict(zip(ROW, rows[np.lexsort((rows[:, 10], rows[:, 0]))].T, strict=True))
 
 
@@ -50,7 +50,7 @@ def think_times(arrivals, count):
 
 
 def back_offs(count):
-    """[requests, 3]: the waits before the three retries of requests whose attempts all time out after 1 ms."""
+    """[requests, 3]: the backoff delays before the three retries of requests whose attempts all time out after 1 ms."""
     rows = attempts(
         {"service": {"law": "deterministic", "mean_ms": 2}, "retries": {"retries": 3, "try_timeout_ms": 1, "backoff_most_ms": 100}}, count
     )

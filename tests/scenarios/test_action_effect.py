@@ -20,12 +20,12 @@ PROTOCOL = parse({"format": "distviz-scenario/1", "system": "multi_paxos", "dura
 
 
 def rows(document, journal) -> dict[str, tuple]:
-    """{measure: (without the last Action, with it)}."""
+    """{measure: (value without the last action, value with it)}."""
     found = measure_effect(document, document.seed, journal, {})
     return {row["key"]: (row["before"], row["after"]) for row in compared(document.facts.measures, found["before"], found["after"])}
 
 
-def test_what_failed_more_is_what_the_whole_runs_differ_by():
+def test_effect_equals_difference_between_full_runs():
     crash = Action(10 * S, "crash", "server-1", {})
     whole = parse(TRAFFIC.document() | {"warm_up_s": 0})
     parent, branch = simulate(whole), simulate(whole, journal=[crash])
@@ -37,7 +37,7 @@ def test_what_failed_more_is_what_the_whole_runs_differ_by():
 
 
 def test_only_the_time_after_the_action_counts():
-    """A storm long before it is in neither future's numbers."""
+    """Failures long before the action are not counted, with or without it."""
     storm = [Action(1 * S, "crash", "server-0", {}), Action(2 * S, "restart", "server-0", {})]
     late = Action(20 * S, "crash", "server-1", {})
     assert rows(TRAFFIC, [*storm, late])["failed"][0] == 0
@@ -45,7 +45,7 @@ def test_only_the_time_after_the_action_counts():
 
 
 @pytest.mark.proof
-def test_the_future_of_a_protocol_is_measured_in_its_own_numbers():
+def test_effect_on_protocol_uses_protocol_metrics():
     leader = Action(4 * S, "crash", "server-0", {})
     found, again = rows(PROTOCOL, [leader]), rows(PROTOCOL, [leader])
     parent, branch = simulate(PROTOCOL), simulate(PROTOCOL, journal=[leader])
@@ -57,7 +57,7 @@ def test_the_future_of_a_protocol_is_measured_in_its_own_numbers():
 
 @pytest.mark.quick_rows("load_balancer", "map_reduce", "multi_paxos", "paxos", "sharded_files")
 @pytest.mark.parametrize("key", sorted(systems()))
-def test_every_system_has_measures_that_it_tells(key):
+def test_every_system_reports_its_measures(key):
     facts = registered()[key]
     told = set()
     for document in builtin().values():
@@ -70,7 +70,7 @@ def test_every_system_has_measures_that_it_tells(key):
 
 
 def future(waiting=5, failing=0, **more) -> Aftermath:
-    """The same at every look but where `more` says {look: value} of "waits" or "fails"."""
+    """Constant samples, except where `more` overrides "waits" or "fails" with {sample index: value}."""
     looks = [np.full(SAMPLES, value) for value in (waiting, failing)]
     for column, name in zip(looks, ("waits", "fails"), strict=True):
         for place, value in more.get(name, {}).items():
@@ -85,11 +85,11 @@ def future(waiting=5, failing=0, **more) -> Aftermath:
     (future(fails={0: 3, 7: 1}), (True, 9 * S)),
     (future(waits=dict.fromkeys(range(10, SAMPLES), 50)), (True, None)),
     (future(fails={SAMPLES - 1: 1}), (True, None))])
-def test_it_has_recovered_when_no_more_wait_or_fail_than_without_it(after, said):
+def test_recovery_is_when_backlog_and_failures_return_to_baseline(after, said):
     assert _recovery(future(), after, S) == said
 
 
-def test_a_number_that_only_one_side_has_is_told_all_the_same():
+def test_measure_present_on_one_side_is_still_reported():
     measures = (Measure("a", "A", "ms", -1), Measure("b", "B"), Measure("metrics.c", better=1))
     found = compared(measures, {"a": 1, "metrics": [{"key": "c", "title": "C", "unit": "", "value": 2}]}, {"a": None})
     assert [(row["title"], row["better"], row["before"], row["after"]) for row in found] == [("A", -1, 1, None), ("C", 1, 2, None)]

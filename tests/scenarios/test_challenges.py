@@ -1,4 +1,4 @@
-"""Challenges: each goal can be met and missed, each rule can be kept and broken, and the built-in ones are worth their name."""
+"""Challenges: each goal and each rule can pass and fail, and the built-in challenges are solvable and not trivial."""
 
 import json
 import re
@@ -37,7 +37,7 @@ TRAFFIC_SUMMARY = {
 
 
 def shown(scenario: dict, summary: dict, history: tuple = (), **more) -> Evidence:
-    """A run that never ran, as the judges see it."""
+    """Fake evidence of a run, as the checkers see it."""
     gauges = {"leaders": [(S, 1.0), (3 * S, 2.0), (4 * S, 1.0)]}
     return Evidence(parse_scenario(scenario), (), summary, gauges.get, lambda: of_rows(history), **more)
 
@@ -47,7 +47,7 @@ LOAD = shown(TRAFFIC, TRAFFIC_SUMMARY)
 
 
 def goal(kind: str, **facts):
-    """A goal as a document writes it."""
+    """Parse a goal from its document form."""
     return TypeAdapter(Goal).validate_python({"kind": kind, **facts})
 
 
@@ -62,7 +62,7 @@ def goal(kind: str, **facts):
     ("measure", {"measure": "metrics.elections", "at_most": 3}, {"measure": "metrics.elections", "at_least": 4}, "Elections: 3"),
     ("failures", {"at_most": 0.02}, {"at_most": 0.01}, "Unsuccessful requests: 2 %"),
 ])
-def test_a_goal_of_a_protocol_can_be_met_and_missed_and_says_why(kind, met, missed, says):
+def test_protocol_goal_passes_or_fails_with_reason(kind, met, missed, says):
     verdict = check_goal(goal(kind, **missed), RUN)
     assert check_goal(goal(kind, **met), RUN).met and describe_goal(goal(kind, **met), RUN.document.facts)
     assert not verdict.met and says in verdict.sentence, verdict.sentence
@@ -73,19 +73,19 @@ def test_a_goal_of_a_protocol_can_be_met_and_missed_and_says_why(kind, met, miss
     ("failures", {"at_most": 0.01}, {"at_most": 0.001}, "Unsuccessful requests: 1 %"),
     ("servers", {"at_most": 4}, {"at_most": 3}, "Servers: 4"),
 ])
-def test_a_goal_of_a_load_balancer_can_be_met_and_missed_and_says_why(kind, met, missed, says):
+def test_load_balancer_goal_passes_or_fails_with_reason(kind, met, missed, says):
     verdict = check_goal(goal(kind, **missed), LOAD)
     assert check_goal(goal(kind, **met), LOAD).met and describe_goal(goal(kind, **met), LOAD.document.facts)
     assert not verdict.met and says in verdict.sentence, verdict.sentence
 
 
-def test_a_bug_is_found_by_naming_it():
+def test_bug_goal_needs_correct_name():
     named = {answer: check_goal(goal("bug"), replace(RUN, answer=answer)) for answer in ("reads_without_asking", "forgets_sessions", "")}
     assert [verdict.met for verdict in named.values()] == [True, False, False]
     assert "A leader serves reads without confirming" in named["reads_without_asking"].sentence
 
 
-def test_an_objective_is_held_against_the_load_and_a_load_that_grows_has_no_latency():
+def test_slo_and_latency_goals_fail_without_measurements():
     assert check_goal(goal("objective"), LOAD).met
     assert not check_goal(goal("objective"), replace(LOAD, summary={**TRAFFIC_SUMMARY, "objective": None})).met
     growing = replace(LOAD, summary={**TRAFFIC_SUMMARY, "latency_ms": {"p99": None}})
@@ -93,7 +93,7 @@ def test_an_objective_is_held_against_the_load_and_a_load_that_grows_has_no_late
 
 
 def sentences_of(journal: list[Action], options: dict | None = None, **scenario) -> list[str]:
-    """What the rules of "Two leaders" say of such a run; those that are broken begin with "!"."""
+    """The findings of the "Two leaders" rules for this run; violations begin with "!"."""
     challenge = challenges()["raft-two-leaders"]
     document = parse_scenario({**challenge.played.document(), **scenario})
     config = document.config
@@ -103,7 +103,7 @@ def sentences_of(journal: list[Action], options: dict | None = None, **scenario)
     return [("" if finding.met else "!") + finding.sentence for finding in check_rules(challenge.rules, challenge.played, evidence)]
 
 
-def test_each_rule_can_be_kept_and_broken():
+def test_each_rule_can_pass_and_fail():
     cut = Action(S, "isolate", "server-0")
     assert sentences_of([cut, Action(2 * S, "heal")]) == ["Faults used: 1 of 1"]
     assert sentences_of([cut, cut, cut]) == ["!Faults used: 3; allowed: 1."]
@@ -112,7 +112,7 @@ def test_each_rule_can_be_kept_and_broken():
     assert sentences_of([], seed=3)[0] == "!This run's setup differs from the challenge's."
 
 
-def test_an_option_is_free_within_its_bounds_only():
+def test_only_unlocked_in_range_options_allowed():
     challenge = challenges()["store-quorums"]
     assert value_at(challenge.with_options({"replication.r": 2}).config, "replication.r") == 2
     for path, value in (("replication.r", 4), ("replication.r", "2"), ("replicas", 5)):
@@ -142,7 +142,7 @@ def test_a_built_in_challenge_is_complete_in_both_languages(key):
 
 @pytest.mark.quick_rows("files-lost-block")
 @pytest.mark.parametrize("key", challenges())
-def test_a_built_in_challenge_is_solved_by_its_solution_alone(key):
+def test_builtin_challenge_passes_only_with_its_solution(key):
     challenge = challenges()[key]
     assert grade_attempt(challenge, challenge.solution).met
     untouched = grade_attempt(challenge, Attempt())
@@ -151,12 +151,12 @@ def test_a_built_in_challenge_is_solved_by_its_solution_alone(key):
 
 
 @pytest.mark.proof
-def test_no_equal_wait_ends_the_duel():
+def test_fixed_retry_never_ends_duel():
     challenge = challenges()["paxos-duel"]
     assert not any(grade_attempt(challenge, Attempt(options={"retry_ms": wait})).met for wait in range(150, 321, 34))
 
 
-def test_a_challenge_is_refused_whose_solution_does_not_pass_or_is_not_needed():
+def test_failing_solution_or_trivial_goals_are_rejected():
     document = challenges()["commit-in-doubt"].document()
     with pytest.raises(Mistake, match="The solution does not pass: In doubt at the end: 0"):
         validate_solution(parse(document | {"solution": document["failures"][0]}))
@@ -177,7 +177,7 @@ def test_a_challenge_is_refused_whose_solution_does_not_pass_or_is_not_needed():
     ({"scenario": "no-such-scenario"}, "scenario"),
     ({"scenario": {"system": "raft", "config": {"servers": -1}}}, "scenario.config.servers"),
 ])
-def test_a_mistake_in_a_document_is_named(change, field):
+def test_validation_error_names_the_field(change, field):
     with pytest.raises(Mistake) as slip:
         parse({**challenges()["raft-two-leaders"].document(), **change})
     assert slip.value.field == field

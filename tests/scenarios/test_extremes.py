@@ -1,4 +1,4 @@
-"""The generator of extreme scenarios makes legal documents and leaves out no option."""
+"""The generator of extreme scenarios produces valid documents and covers every option."""
 
 from collections import defaultdict
 
@@ -30,8 +30,8 @@ def test_every_bound_of_the_schema_is_listed(system):
 
 @pytest.mark.quick_rows("paxos", "raft", "federated_learning")
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_documents_are_legal_and_reach_every_option(system):
-    documents = defaultdict(list)  # two lists of the same length have one label
+def test_documents_are_valid_and_cover_every_option(system):
+    documents = defaultdict(list)  # two lists of the same length share a label
     for label, document in one_at_a_time(system):
         parse(document)
         documents[label].append(document)
@@ -43,7 +43,7 @@ def test_documents_are_legal_and_reach_every_option(system):
 
 @pytest.mark.quick_rows("raft", "map_reduce")
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_drawn_documents_are_legal_and_follow_from_the_seed(system):
+def test_random_documents_are_valid_and_deterministic(system):
     documents = [drawn(system, seed) for seed in range(4)]
     assert documents == [drawn(system, seed) for seed in range(4)]
     assert len({str(parse(document).config) for document in documents}) == 4

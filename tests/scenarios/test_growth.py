@@ -1,4 +1,4 @@
-"""A run of a protocol costs what happens in it: its second half no more for each event than its first."""
+"""The cost of a protocol run is linear in its events: an event costs no more in the second half than in the first."""
 
 import json
 import sys
@@ -25,7 +25,7 @@ def prepared(name: str):
 
 @pytest.mark.quick_rows("sharded_files")
 @pytest.mark.parametrize("name", RUNS)
-def test_the_second_half_of_a_run_needs_no_more_calls_for_an_event_than_the_first(name):
+def test_calls_per_event_do_not_grow_during_run(name):
     playing, calls = prepared(name), 0
 
     def count(_frame, event, _argument):
@@ -45,7 +45,7 @@ def test_the_second_half_of_a_run_needs_no_more_calls_for_an_event_than_the_firs
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_fields_are_told_in_as_many_bytes_late_as_early_and_end_as_the_next_keyframe_has_them(name):
+def test_field_deltas_do_not_grow_and_match_next_keyframe(name):
     bytes_told, now = [], {}
     for segment in prepared(name).segments():
         for node in segment.keyframe["nodes"]:

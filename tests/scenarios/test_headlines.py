@@ -14,7 +14,7 @@ PLAN = {"axes": [{"path": "strategy", "values": [{"name": name} for name in STRA
 
 
 def loads(*largest: int | None, name: str = "served") -> dict:
-    """An answer about the largest load of each strategy."""
+    """A result with the highest load of each strategy."""
     keys = {"served": ("largest_served", "served_open"), "met": ("largest_met", "met_open")}[name]
     return {"points": [], "loads": [{"at": [place, None], "axis": 1, keys[0]: value, keys[1]: value == RATES[-1]}
                                     for place, value in enumerate(largest)]}
@@ -32,11 +32,11 @@ def loads(*largest: int | None, name: str = "served") -> dict:
      "The highest load that meets the SLO is 120 requests/s with Round robin, Power of two choices and Least connections; "
      "with Random it is below 80 requests/s, the lowest load tested."),
 ])
-def test_the_largest_load_is_told_with_everybody_who_bears_it(found, said):
+def test_highest_load_lists_all_strategies_that_sustain_it(found, said):
     assert str(headline(DOCUMENT, PLAN, found, [], "p99_ms")) == said
 
 
-def test_growth_is_told_as_a_multiple_of_what_was_recorded():
+def test_growth_is_reported_as_multiple_of_recorded_load():
     document = parse({"format": "distviz-scenario/1", "system": "load_balancer",
                       "config": {"arrivals": {"law": "recorded", "recording": "0123456789abcdef"}, "service": {"law": "recorded"}}})
     plan = {"axes": [PLAN["axes"][0], {"path": "arrivals.growth", "values": [0.8, 1, 1.2]}]}
@@ -45,7 +45,7 @@ def test_growth_is_told_as_a_multiple_of_what_was_recorded():
 
 
 def compared(latencies: list[float | None], lower: dict[tuple[int, int], str]) -> tuple[dict, list[dict]]:
-    """(answer, cells) of one load at which each strategy has a latency, None where it does not serve it; lower: significant pairs."""
+    """(answer, cells) for one load. latencies: one per strategy, None if it cannot sustain the load; lower: the significant pairs."""
     cells = [{"facts": {"latency_ms": ms and {"p99": {"mean": ms}, "mean": {"mean": ms / 2}}, "stable": True,
                         "failure_share": {"mean": 0.5}}} for ms in latencies]
     pairs = [{"a": a, "b": b, "p99_ms": {"lower": lower.get((a, b))}, "mean_ms": {"lower": None}}
@@ -72,12 +72,12 @@ TWO = {(0, 3): "b", (1, 3): "b", (0, 2): "b", (1, 2): "b"}
     ([None, None, None, 100.0], {}, "p99_ms", "Only Least connections can sustain this load (p99 latency: 100 ms)."),
     ([None, None, None, None], {}, "p99_ms", "No configuration can sustain this load. Random has the lowest error rate, 50 %."),
 ])
-def test_who_answers_soonest_is_told_by_the_measure_that_is_shown(latencies, lower, measure, said):
+def test_lowest_latency_is_reported_for_displayed_metric(latencies, lower, measure, said):
     found, cells = compared(latencies, lower)
     assert str(headline(DOCUMENT, PLAN, found, cells, measure)) == said
 
 
-def test_a_cell_that_answers_too_few_is_stable_but_not_served():
+def test_cell_with_many_errors_is_stable_but_not_served():
     facts = {"stable": True, "answered": 990, "unanswered": 10, "requests": 1000, "within": {"mean": 0.98}, "asked": 1000}
     assert not verdicts.served(facts, None).served
     patient = Objective(percentile=0.95, below_ms=100, failure_share=0.02)
@@ -85,7 +85,7 @@ def test_a_cell_that_answers_too_few_is_stable_but_not_served():
     assert not verdicts.meets(facts, Objective(percentile=0.99, below_ms=100, failure_share=0.02))
 
 
-def test_facts_of_older_versions_are_judged_by_their_shares():
+def test_legacy_results_are_checked_by_outcome_shares():
     assert not verdicts.served({"stable": True, "outcomes": {"refused": 0.4}, "requests": 1000}, None).served
     assert verdicts.served({"stable": True, "outcomes": {}, "requests": 1000}, None).served
     assert verdicts.check_slo({"stable": True, "outcomes": {}, "requests": 1000}, Objective(below_ms=100)) is None

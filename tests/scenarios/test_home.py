@@ -12,24 +12,24 @@ MOMENTS = Path(__file__).resolve().parents[2] / "static" / "distviz" / "home" / 
 CHINESE = re.compile("[\u4e00-\u9fff]")
 
 
-def test_six_scenarios_each_with_a_question_of_its_own():
+def test_six_distinct_scenarios_are_featured():
     featured = home().featured
     assert len(featured) == len({item.scenario for item in featured}) == len({item.picture for item in featured}) == 6
     assert {item.scenario for item in featured} <= set(builtin())
 
 
 @pytest.mark.parametrize("item", [home().demonstration, *home().featured], ids=lambda item: item.scenario)
-def test_a_question_is_one_in_both_languages(item):
+def test_question_mark_in_both_languages(item):
     assert item.question.en.endswith("?") and not CHINESE.search(item.question.en)
     assert item.question.zh_hans.endswith("？") and CHINESE.search(item.question.zh_hans)
 
 
-def test_every_moment_is_drawn():
+def test_illustrations_exist():
     drawn = set(re.findall(r'<symbol id="([\w-]+)"', MOMENTS.read_text(encoding="utf-8")))
     assert drawn == {item.picture for item in home().featured}
 
 
-def test_the_demonstration_shows_lanes_that_its_scenario_suggests():
+def test_demo_uses_lanes_suggested_by_its_scenario():
     chosen = home().demonstration
     lanes = [builtin()[chosen.scenario].lanes("en")[place]["title"] for place in chosen.lanes]
     assert lanes == ["Round robin", "Peak EWMA"]

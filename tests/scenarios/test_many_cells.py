@@ -34,7 +34,7 @@ def test_actions_are_checked_once_for_all_cells_with_the_same_servers(checked):
     assert len(checked) == len(DOCUMENT["actions"])
 
 
-def test_an_action_on_a_server_that_a_cell_lacks_is_found(checked):
+def test_action_on_server_missing_from_a_cell_is_rejected(checked):
     with pytest.raises(Mistake) as mistake:
         planned(parse(DOCUMENT), {"axes": [{"path": "servers.0.count", "values": [4, 3]}]})
     assert mistake.value.field == "axes.0.values.1" and "server-3" not in str(mistake.value)

@@ -19,13 +19,13 @@ JOB = {"format": "distviz-scenario/1", "system": "map_reduce", "title": "A job",
 JOBS = {"path": "job", "values": ["word_count", "sort", "grep"]}
 SLOW = {"path": "slow_workers", "values": [0, 1, 2]}
 LUCK = [0.0, 30.0, -20.0, 10.0]
-"""What each seed adds in every cell: far more than the cells differ by."""
+"""The noise that each seed adds to every cell, much larger than the differences between cells."""
 
 STUDIED = [key for key, system in registered().items() if system.experiment_metrics]
 
 
 def cell(*values, better=-1, unit="s", broken=()) -> dict:
-    """A Cell whose seeds have these values; broken: {seed: when}."""
+    """A cell whose seeds have these values; broken: {seed: time of the invariant violation}."""
     records = [{"seed": seed, "events": 1, "breaches": ["once"] if seed in broken else [], "worst_ns": dict(broken).get(seed),
                 "metrics": [{"key": "job_s", "title": "Time", "unit": unit, "better": better, "value": value}]}
                for seed, value in enumerate(values, 1)]
@@ -33,12 +33,12 @@ def cell(*values, better=-1, unit="s", broken=()) -> dict:
 
 
 def around(mean: float, jitter: float = 0.0, **more) -> dict:
-    """A Cell with the LUCK of all, and a little of its own."""
+    """A cell with the shared LUCK noise plus its own jitter."""
     return cell(*(mean + luck + jitter * (-1) ** seed for seed, luck in enumerate(LUCK)), **more)
 
 
 def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
-    """(the answer, its sentence)."""
+    """(ranking result, summary sentence)."""
     document = parse(JOB)
     found, sentences = ranking.answer(document, planned(document, {"axes": list(axes), "seeds": 4}), cells)
     return found, sentences["job_s"]
@@ -48,7 +48,7 @@ def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
 
 
 @pytest.mark.parametrize("key", STUDIED)
-def test_a_replication_has_the_numbers_of_the_run_of_its_seed(key):
+def test_replication_metrics_match_run_with_same_seed(key):
     document = parse(JOB | {"system": key})
     summary, record = simulate(document, 5), metric_replication.record(document, 5)
     told = {metric["key"]: metric["value"] for metric in summary["metrics"]}
@@ -58,7 +58,7 @@ def test_a_replication_has_the_numbers_of_the_run_of_its_seed(key):
     assert record["events"] == summary["events"]
 
 
-def test_a_replication_says_which_promises_it_broke_and_when():
+def test_replication_records_invariant_violations_and_time():
     document = builtin()["mapreduce-two-attempts"]
     faulty = parse(document.document() | {"beats": None, "config": document.config | {"faulty": "output_is_not_renamed"}})
     breaches, record = simulate(faulty, 2)["breaches"], metric_replication.record(faulty, 2)
@@ -66,7 +66,7 @@ def test_a_replication_says_which_promises_it_broke_and_when():
                                                      for breach in breaches) and record["worst_ns"] == breaches[0]["at_ns"]
 
 
-def test_what_is_no_number_has_no_value_and_rounding_errors_are_dropped(monkeypatch):
+def test_non_numeric_metrics_are_none_and_floats_are_rounded(monkeypatch):
     told = [("a", "A", float("nan"), ""), ("b", "B", "text", ""), ("c", "C", True, "yes"), ("d", "D", 0.1 + 0.2, "")]
     changed = replace(registered()["map_reduce"], metrics=lambda _cluster: told, experiment_metrics=("d", "absent", "c", "b", "a"))
     monkeypatch.setitem(system._systems, "map_reduce", changed)
@@ -77,7 +77,7 @@ def test_what_is_no_number_has_no_value_and_rounding_errors_are_dropped(monkeypa
 # One cell
 
 
-def test_the_interval_is_students_of_the_seeds_that_have_a_value():
+def test_t_interval_uses_only_seeds_with_a_value():
     estimate = cell(10.0, None, 12.0, 14.0)["facts"]["metrics"][0]["estimate"]
     assert estimate == {"mean": 12.0, "half": pytest.approx(4.3027 * 2 / 3**0.5, rel=1e-4), "count": 3}
     assert cell(*[181.948] * 10)["facts"]["metrics"][0]["estimate"] == {"mean": 181.948, "half": 0.0, "count": 10}
@@ -90,14 +90,14 @@ def test_the_interval_is_students_of_the_seeds_that_have_a_value():
     (lambda: cell(1.0, 9.0, None), {"seed": 3, "at_ns": None}),
     (lambda: cell(1.0, None, 5.0, broken={1: 70, 3: 40}), {"seed": 3, "at_ns": 40}),
 ])
-def test_the_worst_seed_breaks_a_promise_soonest_else_lacks_a_value_else_has_the_worst(made, worst):
+def test_worst_seed_is_earliest_violation_then_missing_then_worst_value(made, worst):
     assert made()["facts"]["worst"] == worst
 
 
-# The answer
+# Ranking
 
 
-def test_the_same_seeds_tell_apart_what_the_intervals_cannot():
+def test_paired_seeds_separate_overlapping_intervals():
     cells = [around(102, 0.1), around(100), around(105, -0.1)]
     found, sentence = answered(cells, JOBS)
     assert all(cell["facts"]["metrics"][0]["estimate"]["half"] > 30 for cell in cells)
@@ -111,22 +111,22 @@ def test_the_same_seeds_tell_apart_what_the_intervals_cannot():
     (0, "Time: highest with Search (93.1 %) and Sort (93 %); significantly lower with Word count (11 %)."),
     (-1, "Time: best with Word count (11 %); significantly worse with Sort (93 %) and Search (93.1 %)."),
 ])
-def test_the_system_says_which_way_is_better(better, sentence):
+def test_ranking_follows_metric_direction(better, sentence):
     rows = [(0.1, 0.12, 0.1, 0.12), (0.92, 0.94, 0.92, 0.94), (0.942, 0.92, 0.942, 0.92)]
     assert answered([cell(*row, better=better, unit="share") for row in rows], JOBS)[1] == sentence
 
 
-def test_luck_alone_makes_nobody_best():
+def test_noise_alone_yields_no_winner():
     _found, sentence = answered([around(100, 3), around(101, -3), around(100.5)], JOBS)
     assert sentence == "Time: no significant difference between the 3 configurations."
 
 
-def test_a_bad_mean_is_not_among_the_best_for_being_uncertain():
+def test_bad_mean_with_high_variance_is_not_ranked_best():
     assert answered([around(900, 2000), around(100), around(200)], JOBS)[1] == (
         "Time: best with Sort (105 s); significantly worse with Search (205 s). Too uncertain to rank: Word count (905 s).")
 
 
-def test_a_metric_that_tells_nobody_apart_points_to_those_that_do_and_one_without_values_is_left_out():
+def test_tied_metric_suggests_significant_ones_and_empty_metric_is_omitted():
     cells = [around(100) for _job in JOBS["values"]]
     for copies, cell in enumerate(cells):
         for record in cell["records"]:
@@ -137,7 +137,7 @@ def test_a_metric_that_tells_nobody_apart_points_to_those_that_do_and_one_withou
     assert found["measures"] == ["job_s", "copies"] and sentence.endswith("3 configurations. Metrics with significant differences: Copies.")
 
 
-def test_who_is_fast_only_when_it_ends_at_all_is_not_best():
+def test_cell_with_missing_values_is_not_ranked():
     sometimes = cell(1.0, None, 1.0, 1.0)
     assert answered([sometimes, around(100), around(200)], JOBS)[1] == (
         "Time: best with Sort (105 s); significantly worse with Search (205 s). "
@@ -146,7 +146,7 @@ def test_who_is_fast_only_when_it_ends_at_all_is_not_best():
     assert answered([sometimes] * 3, JOBS)[1] == "Time: no configuration produced a value for every seed."
 
 
-def test_points_with_the_same_ranking_are_told_together():
+def test_points_with_the_same_ranking_are_grouped():
     means = [(100, 100, 100), (100, 50, 200), (110, 60, 300)]
     found, sentence = answered([around(mean) for row in means for mean in row], SLOW, JOBS)
     assert found["compared"] == 1 and [point["cells"] for point in found["points"]] == [[0, 1, 2], [3, 4, 5], [6, 7, 8]]
@@ -155,16 +155,16 @@ def test_points_with_the_same_ranking_are_told_together():
     assert answered([around(mean) for mean in means[1] * 3], SLOW, JOBS)[1].startswith("Time at all 3 points: best with Sort;")
 
 
-def test_broken_promises_are_told_beside_the_best():
+def test_ranking_reports_invariant_violations():
     found, sentence = answered([around(100, broken={1: 5, 4: 9}), around(200), around(300)], JOBS)
     assert found["broken"] == 2 and sentence.endswith("An invariant was violated in 2 of 12 replications, with Word count.")
 
 
-def test_a_single_cell_is_told_by_its_mean():
+def test_single_cell_reports_its_mean():
     assert answered([around(12_340)], {"path": "workers", "values": [4]})[1] == "Time: 12,345 s on average."
 
 
-# What is asked
+# Planning
 
 
 @pytest.mark.parametrize(("wanted", "field"), [
@@ -181,28 +181,28 @@ def test_a_system_that_names_no_metrics_has_no_experiments():
         planned(parse(JOB | {"system": "paxos"}), {"axes": [{"path": "network.loss", "values": [0, 0.1]}]})
 
 
-def test_a_quality_of_service_is_compared_along_a_loss_which_is_called_by_its_link():
+def test_qos_is_compared_axis_and_loss_label_names_its_link():
     document = parse(JOB | {"system": "edge"})
     axes = [{"path": "network.local.loss", "values": [0, 0.1]}, {"path": "readings.qos", "values": [0, 1, 2]}]
     assert compared_axis(document, planned(document, {"axes": axes})) == 1
     assert setting_of(document, "network.local.loss", 0.1) == "Device to site › Message loss = 0.1"
 
 
-def test_the_form_begins_with_what_the_lanes_differ_in_else_what_the_system_usually_tries():
+def test_proposed_axes_come_from_lanes_else_system_defaults():
     lanes = [{"title": str(count), "config": {"reducers": count}} for count in (8, 2)]
     plain, laned = parse(JOB), parse(JOB | {"compare": lanes})
     assert proposed_axes(plain, options(plain)) == [{"path": "backups.on", "values": [False, True]}, SLOW]
     assert proposed_axes(laned, options(laned)) == [{"path": "reducers", "values": [2, 8]}]
 
 
-def test_an_option_that_a_lane_leaves_empty_is_empty_on_the_axis_too():
+def test_null_lane_option_stays_null_on_axis():
     lanes = [{"title": str(seconds), "config": {"sites": {"summary_s": seconds}}} for seconds in (None, 60)]
     document = parse(JOB | {"system": "edge", "compare": lanes})
     assert proposed_axes(document, options(document)) == [{"path": "sites.summary_s", "values": [None, 60]}]
 
 
 @pytest.mark.parametrize("key", STUDIED)
-def test_every_built_in_scenario_is_offered_a_grid_that_compares_something(key):
+def test_default_grid_of_every_builtin_scenario_has_a_compared_axis(key):
     for document in (scenario for scenario in builtin().values() if scenario.system == key):
         plan = planned(document, {"axes": proposed_axes(document, options(document))})
         assert compared_axis(document, plan) is not None, document.title

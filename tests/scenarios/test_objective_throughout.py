@@ -17,12 +17,12 @@ SHORT_QUEUES = config(4.0, [{"count": 10, "queue_limit": 1}], "least_connections
 
 
 def promising(options: dict, **objective):
-    """The scenario with an objective."""
+    """The scenario with an SLO."""
     return parse(scenario(options, 200).document() | {"objective": objective})
 
 
-def test_the_largest_load_that_is_served_is_not_the_largest_that_is_refused():
-    """Short queues never grow, whatever comes; at twice the capacity half of the requests are turned away."""
+def test_load_with_many_rejections_is_stable_but_not_served():
+    """Short bounded queues are stable at any load; at twice the capacity, half of the requests are rejected."""
     base = scenario(SHORT_QUEUES, 200)
     plan, cells = grid(base, axes=[RATES], seeds=3, warm_up_s=10)
     (load,) = findings.answer(base, plan, cells)["loads"]
@@ -30,14 +30,14 @@ def test_the_largest_load_that_is_served_is_not_the_largest_that_is_refused():
     assert (load["largest_served"], load["served_open"]) == (4.0, False) and load["knee"] == 4.0
 
 
-def test_what_may_fail_is_for_the_objective_to_say():
+def test_slo_sets_allowed_error_rate():
     base = promising(SHORT_QUEUES, below_ms=None, failure_share=0.8)
     plan, cells = grid(base, axes=[RATES], seeds=3, warm_up_s=10)
     (load,) = findings.answer(base, plan, cells)["loads"]
     assert load["largest_served"] == load["largest_met"] == 20.0
 
 
-def test_a_load_may_be_served_and_yet_miss_the_objective():
+def test_served_load_can_still_miss_slo():
     base = promising(config(4.0, [{"count": 10}], "least_connections"), percentile=0.95, below_ms=3200)
     plan, cells = grid(base, axes=[{**RATES, "values": [4.0, 9.5]}], seeds=3, warm_up_s=10)
     (load,) = findings.answer(base, plan, cells)["loads"]
@@ -46,7 +46,7 @@ def test_a_load_may_be_served_and_yet_miss_the_objective():
     assert said.startswith("The highest load that meets the SLO is 4 requests/s.")
 
 
-def test_a_sizing_goes_by_the_objective_where_it_says_nothing_else():
+def test_sizing_defaults_to_scenario_slo():
     base = promising(config(4.0, [{"count": 10}], "least_connections"), percentile=0.9, below_ms=3000, failure_share=0.01)
     plan = planned(base, {"kind": "sizing", "sizing": {"high": 16}})
     asked = plan["sizing"]
@@ -57,7 +57,7 @@ def test_a_sizing_goes_by_the_objective_where_it_says_nothing_else():
         planned(scenario(config(4.0, [{"count": 10}]), 200), {"kind": "sizing", "sizing": {"high": 16}})
 
 
-def test_a_system_that_does_not_count_what_was_in_time_is_measured_by_its_latencies(monkeypatch):
+def test_slo_attainment_falls_back_to_latencies_without_counters(monkeypatch):
     base = promising(config(4.0, [{"count": 10}]), percentile=0.9, below_ms=1500)
     known, _tail = record(base, 1, 0, {})
     counting = base.facts.replicate
@@ -71,8 +71,8 @@ def _without(found, *names):
     return replace(found, scalars={name: value for name, value in found.scalars.items() if name not in names})
 
 
-def test_servers_that_refuse_are_not_enough_however_fast_they_answer_the_rest():
-    """With queues of one, so many servers as answer within the limit are too few for one failure in a thousand."""
+def test_sizing_accounts_for_rejections_as_well_as_latency():
+    """With a queue limit of 1, enough servers for the latency limit are too few for an error rate of 0.1 %."""
     sizing = {"low": 2, "high": 32, "percentile": 0.5, "below_ms": 5000}
     (strict,), (lax,) = (sized(scenario(SHORT_QUEUES, 200), seeds=5, warm_up_s=10, sizing={**sizing, "failure_share": share})[1]
                          for share in (0.001, 0.2))

@@ -1,4 +1,4 @@
-"""More traffic like a recording: exact where it is as recorded, alike where it is another day, and intervals that hold for one."""
+"""Resampling a recording: an unmodified replay is exact, a resampled day is similar, and the intervals cover a new day."""
 
 from dataclasses import replace
 
@@ -32,7 +32,7 @@ def recording(times_ns, demand_ns=None) -> Recording:
 
 
 def a_day(seed: int = 1, count: int = 20_000, hours: int = 24) -> Recording:
-    """Twice as much around noon as on average, next to nothing at midnight."""
+    """A day whose request rate is twice the average around noon and almost zero at midnight."""
     draw = np.random.default_rng(seed)
     noon = (draw.random(count) + draw.random(count)) / 2
     return recording(noon * hours * HOUR)
@@ -45,13 +45,13 @@ def document(made: Recording, duration_s: float = 120, servers: int = 15, **how)
                    "servers": [{"count": servers}], "strategy": {"name": "power_of_two"}}})
 
 
-def test_a_recording_stays_as_it_is_unless_something_is_asked_for():
+def test_recording_is_unchanged_by_default():
     made = a_day()
     assert taken(made, {}, 1, ALL) is made
     assert taken(made, document(made).config["arrivals"], 1, ALL) is made
 
 
-def test_a_request_keeps_its_work_and_its_endpoint_on_another_day():
+def test_resampled_request_keeps_demand_and_endpoint():
     made = a_day()
     made = replace(made, endpoint=made.demand_ns % 5, endpoints=tuple("abcde"))
     for how in ({"resampled": True}, {"growth": 1.5}, {"part": "peak_hour"}):
@@ -59,17 +59,17 @@ def test_a_request_keeps_its_work_and_its_endpoint_on_another_day():
         assert other.endpoint.tolist() == (other.demand_ns % 5).tolist() and other.endpoints == made.endpoints
 
 
-def test_the_draws_are_those_of_the_engine():
+def test_random_draws_match_engine_rng():
     stream = key(7, "recording/0/0")
     assert uniforms(stream, 100).tolist() == [uniform(stream, index) for index in range(100)]
 
 
-def test_another_day_is_made_of_pieces_from_the_same_time_of_day():
+def test_resampling_draws_blocks_from_same_time_of_day():
     made = a_day()
     first, again, other = (taken(made, {"resampled": True}, seed, ALL) for seed in (1, 1, 2))
     assert (first.arrival_ns == again.arrival_ns).all() and (first.demand_ns == again.demand_ns).all()
     assert first.rows != other.rows or (first.arrival_ns != other.arrival_ns).any()
-    moved = first.arrival_ns - made.arrival_ns[first.demand_ns]  # demands are places in the recording
+    moved = first.arrival_ns - made.arrival_ns[first.demand_ns]  # demands are indices into the recording
     assert np.abs(moved).max() <= HOUR and (np.diff(first.arrival_ns) >= 0).all()
     pieces = 1 + np.count_nonzero(np.diff(moved))
     assert 2 * 20_000 ** (1 / 3) * 0.7 < pieces <= 2 * 20_000 ** (1 / 3) + 1
@@ -77,7 +77,7 @@ def test_another_day_is_made_of_pieces_from_the_same_time_of_day():
     assert np.corrcoef(*hours)[0, 1] > 0.95
 
 
-def test_of_several_days_a_piece_comes_from_any_of_them():
+def test_multi_day_resampling_draws_from_every_day():
     made = a_day(hours=72)
     moved = made.arrival_ns[(found := taken(made, {"resampled": True}, 1, ALL)).demand_ns] - found.arrival_ns
     days = np.round(moved / (24 * HOUR))
@@ -85,7 +85,7 @@ def test_of_several_days_a_piece_comes_from_any_of_them():
 
 
 @pytest.mark.parametrize("growth", [0.3, 1.5, 3.2])
-def test_growth_is_more_requests_at_the_same_time(growth):
+def test_growth_scales_request_rate_not_duration(growth):
     made = a_day()
     found = taken(made, {"growth": growth}, 1, ALL)
     assert found.rows == pytest.approx(growth * made.rows, rel=0.03) and found.span_ns <= made.span_ns + HOUR
@@ -104,7 +104,7 @@ def test_the_peak_hour_has_the_most_requests():
     assert (taken(short, {"part": "peak_hour"}, 1, ALL).arrival_ns == short.arrival_ns).all()
 
 
-def test_a_day_repeats_as_long_as_the_run_lasts():
+def test_recording_repeats_until_run_ends():
     made = recording([0, 4 * S, 8 * S])
     found = taken(made, {"repeated": True}, 1, 30 * S)
     assert found.arrival_ns.tolist() == [at * S for at in (0, 4, 8, 12, 16, 20, 24, 28, 32)] and found.demand_ns.tolist() == [0, 1, 2] * 3
@@ -116,14 +116,14 @@ def test_a_day_repeats_as_long_as_the_run_lasts():
 @settings(max_examples=60, deadline=None, derandomize=True)
 @given(st.lists(st.integers(0, 10**13), min_size=1, max_size=60), st.fixed_dictionaries({}, optional={
     "part": st.sampled_from(["all", "peak_hour"]), "growth": st.floats(0.01, 4), "repeated": st.booleans(), "resampled": st.booleans()}))
-def test_whatever_is_asked_for_requests_come_in_order_and_keep_what_is_known_of_them(times, how):
+def test_any_transform_keeps_arrivals_sorted_and_demands_valid(times, how):
     made = recording(times)
     found = taken(made, how, 3, 3 * made.span_ns + S if made.span_ns > S else S)
     assert (np.diff(found.arrival_ns) >= 0).all() and (found.arrival_ns >= 0).all()
     assert len(found.demand_ns) == found.rows and set(found.demand_ns.tolist()) <= set(range(made.rows))
 
 
-def test_budgets_count_what_will_be_sent():
+def test_budgets_count_requests_to_send():
     made = recording(np.arange(0, 60 * S, S // 100), np.full(6000, MS))
     for how, count in (({"growth": 2.5}, 15_000), ({"repeated": True}, 12_000), ({"resampled": True}, 6000), ({"speed_up": 0.25}, 3000)):
         asked = document(made, 120, **how)
@@ -139,19 +139,19 @@ def test_budgets_count_what_will_be_sent():
 
 
 def traffic(seed: int, seconds: int = 120, rate: float = 200.0) -> Recording:
-    """Requests as web servers get them: by chance, and some take long."""
+    """Typical web traffic: random arrivals and long-tailed service times."""
     draw = np.random.default_rng(seed)
     times = np.sort(draw.random(draw.poisson(rate * seconds)) * seconds)
     return recording(times * S, draw.lognormal(np.log(0.062) - 0.32, 0.8, len(times)) * S)
 
 
 def measured(made: Recording, count: int, servers: int = 15, limit_ms: float | None = None) -> list[dict]:
-    """The records of `count` seeds, as an Experiment has them."""
+    """The records of `count` seeds, as an experiment stores them."""
     asked = resampled(document(made, servers=servers))
     return [record(asked, seed, 0, {made.key: made}, limit_ms) for seed in range(1, count + 1)]
 
 
-def test_seeds_of_a_recording_are_different_days_with_an_interval():
+def test_seeds_resample_different_days_and_widen_interval():
     made = traffic(1, 20)
     found = measured(made, 3)
     facts = cells.facts([result for result, _tail in found], found[0][1].plus(found[1][1]).plus(found[2][1]))
@@ -161,19 +161,19 @@ def test_seeds_of_a_recording_are_different_days_with_an_interval():
 
 
 def differing(seed: int) -> Recording:
-    """The same on a day with up to a tenth more or fewer of them."""
+    """Like `traffic`, with the day's request rate up to 10 % higher or lower."""
     return traffic(seed, rate=200 * (1 + DIFFERING * np.random.default_rng(10**6 + seed).uniform(-1, 1)))
 
 
-def test_which_of_two_is_better_is_asked_of_all_such_days_and_not_of_the_next():
+def test_differences_use_confidence_not_prediction_interval():
     resampled_days, drawn = [{RESAMPLED: True}] * 8, [{}] * 8
     assert (widening(resampled_days), widening_of_differences(resampled_days)) == (17**0.5, 3.0)
     assert widening(drawn) == widening_of_differences(drawn) == 1.0
 
 
 @pytest.mark.proof
-def test_the_interval_holds_for_fresh_days():
-    """Of the mean and the 99th percentile, where the servers are busy: of a hundred days that nobody recorded, about 95 lie in it."""
+def test_interval_covers_held_out_days():
+    """With busy servers, the intervals of the mean and p99 cover about 95 % of held-out days."""
     fresh = [record(document(made), 1, 0, {made.key: made})[0] for made in map(differing, range(1000, 1040))]
     held = []
     for seed in range(1, 61):
@@ -188,8 +188,8 @@ def test_the_interval_holds_for_fresh_days():
 
 
 @pytest.mark.proof
-def test_a_number_of_servers_that_is_enough_is_enough_on_fresh_days():
-    """Exact replays said "enough" of a number that missed the limit on most of twenty fresh days."""
+def test_sizing_meets_slo_on_held_out_days():
+    """Sizing by exact replay accepts a server count that misses the limit on most of 20 held-out days."""
     fresh, missed, sizes = [traffic(seed) for seed in range(2000, 2020)], [], []
     for seed in range(1, 31):
         made = traffic(seed)
@@ -203,13 +203,13 @@ def test_a_number_of_servers_that_is_enough_is_enough_on_fresh_days():
         missed.append(sum(record(scenario, 1, 0, {day.key: day}, 450)[0]["within"] < 0.985
                           for scenario, day in zip(asked, fresh, strict=True)))
     print("servers:", sizes, "days of twenty on which the limit was missed:", missed)
-    # 16 servers are enough for these fresh days, but a sizing allows for days with a tenth more load (DIFFERING): 17.6, so 18.
-    # It works from one recorded day and 30 samples of it, which moves the result by one server either way.
+    # 16 servers are enough for these held-out days, but a sizing allows for days with 10 % more load (DIFFERING): 17.6, so 18. It uses one
+    # recorded day and 30 samples of it, which moves the result by one server either way.
     assert np.mean(missed) <= 1.5 and np.median(sizes) <= 18 and max(sizes) <= 19, "enough, and not many more than needed"
 
 
 def wandering(seed: int, seconds: int = 300, memory_s: float = 5.0, step_s: float = 0.5) -> Recording:
-    """Requests that come in waves: their rate wanders around a level that differs between days, by 3 % (one standard deviation)."""
+    """Autocorrelated traffic: the rate fluctuates around a level that varies between days by 3 % (one standard deviation)."""
     draw = np.random.default_rng(seed)
     kept = np.exp(-step_s / memory_s)
     wave = np.empty(round(seconds / step_s))
@@ -223,7 +223,7 @@ def wandering(seed: int, seconds: int = 300, memory_s: float = 5.0, step_s: floa
 
 
 def sized(made: Recording, plan: dict, limit_ms: float, first: int) -> int:
-    """The smallest number of servers, from `first` on, of which a sizing says that it is enough."""
+    """The smallest server count, starting at `first`, that a sizing accepts."""
     for servers in range(first, 40):
         asked, records = resampled(document(made, 300, servers)), []
         while (said := verdict(plan, records))[0] is None:
@@ -234,8 +234,8 @@ def sized(made: Recording, plan: dict, limit_ms: float, first: int) -> int:
 
 
 @pytest.mark.proof
-def test_the_promise_of_a_sizing_holds_on_days_that_come_in_waves_and_differ():
-    """99 % within the limit, said with 95 % confidence, of one day; then twenty others come."""
+def test_sizing_meets_slo_with_autocorrelated_varying_load():
+    """Size from one day for p99 within the limit at 95 % confidence, then check on 20 other days."""
     fresh, missed = [wandering(seed) for seed in range(2000, 2020)], []
     for seed in range(1, 13):
         made = wandering(seed)

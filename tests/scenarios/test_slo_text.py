@@ -19,12 +19,12 @@ from simulator.scenarios.slo_text import EXAMPLE, parse_slo
     ("95 % answered within 1.5 min and at most 5 % failed", {"percentile": 0.95, "below_ms": 90_000, "failure_share": 0.05}),
     ("0.5 % failed", {"failure_share": 0.005}),
 ])
-def test_what_is_said_is_what_is_meant(text, meant):
+def test_valid_slo_text_is_parsed(text, meant):
     assert parse_slo(text) == meant
 
 
 @pytest.mark.parametrize("text", ["", "fast", "99 % in 3 days", "99 % within 1 s, 9 % within 2 s", "99 within 300 ms", "-1 % failed",
                                   "p99 > 300 ms", "p99300 ms", "p99 ≤ 300", "p99 ≤ 1,5 s", "p99 1 s, 99.9 % within 2 s"])
-def test_what_is_no_promise_is_refused_with_an_example(text):
+def test_invalid_slo_is_rejected_with_an_example(text):
     with pytest.raises(Mistake, match=EXAMPLE):
         parse_slo(text)

@@ -1,4 +1,4 @@
-"""Every built-in Scenario tells its story in beats, and what it says is there to be seen."""
+"""Every built-in scenario has a story of beats, and what they describe is visible in the run."""
 
 import re
 
@@ -11,7 +11,7 @@ from tests.builtin import builtin
 
 CHINESE = re.compile("[\u4e00-\u9fff]")
 NEAR = 0.015
-"""How far something of weight may be from its beat, as a share of the run."""
+"""The maximum time between a beat and a notable event, as a fraction of the run's duration."""
 
 
 def story(key, language="en"):
@@ -27,7 +27,7 @@ def test_a_story_has_three_to_five_beats_and_begins_early(key):
 
 
 @pytest.mark.parametrize("key", builtin())
-def test_a_story_is_told_in_both_languages(key):
+def test_story_exists_in_both_languages(key):
     english, chinese = story(key), story(key, "zh-hans")
     for here, there in zip(english, chinese, strict=True):
         labels = [[beat["title"], beat["text"], *([beat["turn"]["label"]] if beat["turn"] else [])] for beat in (here, there)]
@@ -38,17 +38,17 @@ def test_a_story_is_told_in_both_languages(key):
 
 
 @pytest.mark.parametrize("key", builtin())
-def test_a_beat_can_be_read_at_a_glance(key):
+def test_beat_title_and_text_are_short(key):
     assert [beat["text"] for beat in story(key) if len(beat["text"]) > 190] == []
     assert [beat["title"] for beat in story(key) if len(beat["title"]) > 20] == []
 
 
 @pytest.mark.quick_rows("crash-with-two-choices", "bursts", "many-small-servers", "black-hole", "bounded-queues")
 @pytest.mark.parametrize("key", builtin())
-def test_what_the_last_beat_asks_for_can_be_done_then(key):
+def test_last_beat_action_is_accepted_at_its_time(key):
     last = story(key)[-1]
     if "action" not in last["turn"]:
-        assert last["turn"].keys() & {"compare", "view"}  # checked when the document was read
+        assert last["turn"].keys() & {"compare", "view"}  # validated when the document was parsed
         return
     wish = act(builtin()[key], {"at_ns": last["at_ns"]} | last["turn"]["action"])
     playing = prepare(builtin()[key], journal=[wish], keep=False)
@@ -59,7 +59,7 @@ def test_what_the_last_beat_asks_for_can_be_done_then(key):
 @pytest.mark.proof
 @pytest.mark.parametrize("key", builtin())
 def test_something_happens_at_each_beat(key):
-    """At the last one it is the viewer who makes it happen."""
+    """The last beat is exempt, because the viewer triggers its event."""
     document = builtin()[key]
     moments = _moments(document)
     near = NEAR * document.duration_ns
@@ -68,7 +68,9 @@ def test_something_happens_at_each_beat(key):
 
 
 def _moments(document) -> list[float]:
-    """When an Action was done, a promise broken or reached, an operation over, or the number of requests under way changed."""
+    """The times at which an action was applied, an invariant was violated, a coverage check was reached, an operation completed, or the
+    number of in-flight requests changed.
+    """
     found = []
     for segment in prepare(document).segments():
         tables = segment.tables
@@ -102,23 +104,23 @@ def asking(**wish):
     ([asking(compare=LANES)], "beats.0.turn.compare.1.config.strategy.name", "round_robin"),
     ([asking(view="history")], "beats.0.turn.view", "results"),
 ])
-def test_a_wrong_field_of_a_beat_is_named(beats, field, right):
+def test_beat_error_names_the_field(beats, field, right):
     with pytest.raises(Mistake) as failure:
         parse(builtin()["one-slow-server"].document() | {"beats": beats})
     assert failure.value.field == field
     assert right in failure.value.sentence
 
 
-def test_beats_say_what_to_look_for_where_nothing_else_does():
+def test_watch_for_defaults_to_beat_texts():
     document = parse(builtin()["one-slow-server"].document() | {"beats": [BEAT, LATER], "watch_for": ""})
     assert document.told("en")["watch_for"] == ["See.", "See."]
 
 
-def test_what_is_made_with_other_options_has_no_story():
+def test_changing_options_drops_the_story():
     assert with_config(builtin()["one-slow-server"], {"strategy": {"name": "random"}}).story("en") == []
 
 
-def test_a_program_may_change_a_built_in_scenario_without_minding_its_story():
+def test_modified_builtin_scenario_parses_and_drops_stale_beats():
     slow = builtin()["one-slow-server"].document()
     assert parse(slow).story("en") == builtin()["one-slow-server"].story("en")
     for change in ({"duration_s": 10}, {"seed": 2}, {"config": slow["config"] | {"servers": [{"count": 5}]}}):

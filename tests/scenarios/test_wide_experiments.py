@@ -26,11 +26,11 @@ def test_untested_hypotheses_count_as_if_their_p_were_one():
 @pytest.mark.parametrize(("sizes", "of_metrics", "every"), [
     ([141], False, True), ([142], False, False), ([20, 50], False, True), ([50, 20], False, False),
     ([63], True, True), ([64], True, False)])
-def test_the_pairs_of_all_lines_count_together(sizes, of_metrics, every):
+def test_pair_limit_applies_to_whole_grid(sizes, of_metrics, every):
     assert pairs.compares_all(sizes, 0, (METRICS if of_metrics else LATENCY).max_pairs) == every
 
 
-def test_against_the_leader_a_pool_has_the_same_differences_and_the_same_best(monkeypatch):
+def test_leader_only_comparison_agrees_with_all_pairs(monkeypatch):
     plan, cells = grid(POOL, axes=[{"path": "service.mean_ms", "values": [8, 6, 1, 4, 4.001]}], seeds=6, warm_up_s=0)
     whole = findings.answer(POOL, plan, cells)
     assert LEADERS_ONLY not in [assumption.template for assumption in assumptions(POOL, plan)]
@@ -52,7 +52,7 @@ def test_metrics_of_many_values_are_ranked_against_the_leader():
     assert point["ranks"]["job_s"]["best"] == [69] and len(point["ranks"]["job_s"]["behind"]) == 69
 
 
-def test_choosing_the_leader_after_the_fact_finds_no_difference_among_equals():
+def test_post_hoc_leader_choice_controls_false_positives():
     rng, count, false_alarms = random.Random(2), 30, 0
     for _trial in range(100):
         columns = [{seed: rng.gauss(0, 1) for seed in range(20)} for _ in range(count)]

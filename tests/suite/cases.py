@@ -1,4 +1,4 @@
-"""The tier and the subject of a test case, and the row of the cost table that it belongs to."""
+"""The tier and the subject of a test case, and its row in the cost table."""
 
 import re
 from functools import cache
@@ -25,7 +25,7 @@ SUBJECT_OF_FILE = {
     "tests/runs/jobs/test_extremes.py": "extremes",
     "tests/web/test_schemathesis.py": "api",
 }
-"""Files about one system that are not in its folder, and files that take long enough to be a subject by themselves."""
+"""Files that test one system but are outside its folder, and files slow enough to be their own subject."""
 
 
 class Group(NamedTuple):
@@ -37,7 +37,7 @@ class Group(NamedTuple):
 
 
 def name_of(nodeid: str) -> str:
-    """The name by which pytest selects a case: without the suffix that xdist gives to those of an `xdist_group`."""
+    """The name by which pytest selects a case, without the suffix that xdist adds for an `xdist_group`."""
     return re.sub(r"@\w+$", "", nodeid)
 
 
@@ -64,8 +64,8 @@ def subject_of(file: str, parameters: list[str]) -> str:
 
 @cache
 def systems() -> dict[str, str]:
-    """The key of a system, by itself and by the key of each of its scenarios."""
-    from simulator.engine.system import registered  # late: the process that only starts the workers need not load the systems
+    """Map each system key, and the key of each of its scenarios, to the system key."""
+    from simulator.engine.system import registered  # lazy import: the process that only starts the workers need not load the systems
     from simulator.scenarios.library import builtin
 
     return {key: document.system for key, document in builtin().items()} | {key: key for key in registered()}

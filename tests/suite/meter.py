@@ -15,22 +15,22 @@ from tests.suite.cases import PROOF, Group, group_of
 from tests.suite.table import REFERENCE_PER_S
 
 SAMPLE_S = 6.0
-"""When costs are recorded, the cases of a proof run until they have taken so long. The others are estimated from them."""
+"""When costs are recorded, the cases of a proof run until they have used this much time. The rest are estimated from them."""
 
 
 def cpu_s() -> float:
-    """CPU time of this process and of all that it started, running or ended: Chromium, the product, other interpreters."""
+    """CPU time of this process and all its descendants, running or exited: Chromium, the distviz stack, other interpreters."""
     me = psutil.Process()
     ended = me.cpu_times()
     total = time.process_time() + ended.children_user + ended.children_system
     for child in me.children(recursive=True):
-        with suppress(psutil.Error):  # it ended meanwhile
+        with suppress(psutil.Error):  # it has exited in the meantime
             total += sum(child.cpu_times()[:4])
     return total
 
 
 class Yardstick:
-    """How many times as fast as the reference machine this one is. Measured every few seconds: a shared machine changes its speed."""
+    """The host's speed relative to the reference machine. Measured every few seconds, because the speed of a shared machine varies."""
 
     REQUESTS, EVERY_S = 3000, 4.0
 
@@ -48,7 +48,7 @@ class Yardstick:
 
 @dataclass
 class Sample:
-    """The cases of a Group that ran. setup_s: the fixtures of the first, which the others may share; seconds: all else."""
+    """The cases of a Group that ran. setup_s: fixture time of the first case, which the others may share; seconds: all other time."""
 
     cases: int = 0
     setup_s: float = 0.0
@@ -56,7 +56,7 @@ class Sample:
     failed: bool = False
 
     def total_s(self, cases: int) -> float:
-        """What so many cases would cost."""
+        """The estimated cost of this many cases."""
         return self.setup_s + self.seconds * cases / self.cases
 
 
@@ -71,7 +71,7 @@ class Meter:
         self._recording, self._yardstick, self._read_s, self._last = recording, Yardstick(), 0.0, False
 
     def pytest_collection_finish(self) -> None:
-        """Start-up and collection belong to no test."""
+        """Startup and collection are not charged to any test."""
         self._lap_s()
 
     @pytest.hookimpl(wrapper=True)
@@ -98,12 +98,12 @@ class Meter:
         if report.when == "setup" and not sample.cases:
             sample.setup_s = self._lap_s()
         elif report.when == "call" and self._last:
-            sample.seconds += self._lap_s()  # before Chromium or the product is stopped
+            sample.seconds += self._lap_s()  # before Chromium or the distviz stack is stopped
         return report
 
     def _lap_s(self) -> float:
         now_s, own_s = cpu_s(), time.process_time()
-        lap_s = max(0.0, now_s - self._read_s)  # a killed process takes the time of its children with it
+        lap_s = max(0.0, now_s - self._read_s)  # the CPU time of a killed process's children is lost
         speed = self._yardstick.speed() if self._recording else 1.0
         self._read_s = now_s + time.process_time() - own_s
         return lap_s * speed

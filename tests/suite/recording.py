@@ -25,7 +25,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Every process measures; the one that started the others adds up."""
+    """Every process measures; the controller aggregates the results."""
     if config.option.record_costs and any("::" in argument for argument in config.args):
         raise pytest.UsageError("Costs are recorded for whole files: name a file or a folder, not a test.")
     meter = Meter(recording=bool(config.option.record_costs))
@@ -42,7 +42,7 @@ def updated(old: Table, measured: Table) -> Table:
 
 
 def outgrown(recorded: Table, measured: Table) -> list[Group]:
-    """The files that took over twice their recorded cost. The median file says how fast the machine is."""
+    """The files that took over twice their recorded cost, after normalising for machine speed by the median file."""
     both = {group: (cost.seconds, recorded[group].seconds) for group, cost in measured.items() if group.tier == QUICK and group in recorded}
     ratios = [now_s / then_s for now_s, then_s in both.values() if then_s >= 1]
     if len(ratios) < 20:
@@ -74,7 +74,7 @@ class Recorder:
 
     @pytest.hookimpl(optionalhook=True)
     def pytest_testnodedown(self, node: WorkerController) -> None:
-        """Take what a worker measured."""
+        """Merge a worker's measurements."""
         output = getattr(node, "workeroutput", {})
         for group, cases in output.get("collected", ()):
             self.collected[Group(*group)] = cases
@@ -84,13 +84,13 @@ class Recorder:
                                                        mine.seconds + theirs.seconds, mine.failed or theirs.failed)
 
     def pytest_sessionfinish(self, session: pytest.Session) -> None:
-        """A worker hands over its samples; the first process writes the table."""
+        """A worker sends its samples; the controller writes the table."""
         if hasattr(self.config, "workeroutput"):
             self.config.workeroutput["collected"] = [(tuple(group), cases) for group, cases in self.collected.items()]
             self.config.workeroutput["samples"] = [(tuple(group), astuple(sample)) for group, sample in self.meter.samples.items()]
         elif self.recording:
             passed = session.exitstatus in (pytest.ExitCode.OK, pytest.ExitCode.NO_TESTS_COLLECTED)
-            whole = passed and _collects_everything(self.config)  # only then is a missing test gone
+            whole = passed and _collects_everything(self.config)  # only then does an uncollected test count as deleted
             old = {group: cost for group, cost in table.read(self.config.rootpath).items() if group in self.collected or not whole}
             table.write(self.config.rootpath, updated(old, self._measured()))
             if session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:

@@ -1,4 +1,4 @@
-"""Which proofs a commit runs. Any 40 consecutive commits run every case; cheap proofs come round sooner."""
+"""Selects the proofs that a commit runs. Any 40 consecutive commits run every case; cheap proofs run more often."""
 
 import subprocess
 from pathlib import Path
@@ -9,10 +9,10 @@ from tests.suite.table import Cost, Table
 SHARES = 40
 
 PERIODS = (4, 8, 20, SHARES)
-"""After how many commits the cases of a proof can come round again. Each divides SHARES."""
+"""The possible numbers of commits between runs of a proof's case. Each divides SHARES."""
 
 ALLOWANCE_S = 1.0
-"""A proof gets the shortest period at which it costs at most so much per commit."""
+"""A proof gets the shortest period at which its cost per commit is at most this."""
 
 
 def share_of_commit(root: Path) -> int:
@@ -28,7 +28,7 @@ def share_of_commit(root: Path) -> int:
 
 
 def period_of(cost: Cost) -> int:
-    """After how many commits each case of a proof runs again."""
+    """The number of commits between runs of each case of a proof."""
     return next((period for period in PERIODS if cost.seconds / period <= ALLOWANCE_S), SHARES)
 
 
@@ -39,13 +39,13 @@ def due(cost: Cost, share: int) -> range:
 
 
 def share_totals(table: Table) -> list[float]:
-    """What each share costs."""
+    """The cost of each share."""
     proofs = [cost for group, cost in table.items() if group.tier == PROOF]
     return [sum(_in_share(cost, share) for cost in proofs) for share in range(SHARES)]
 
 
 def placed(table: Table, new: Table) -> Table:
-    """`table` and `new` together. New proofs get the slots that keep the shares even; the others keep theirs, so none misses its turn."""
+    """Merge `new` into `table`. New proofs get the slots that balance the shares; existing ones keep theirs, so none is skipped."""
     result = table | {group: cost for group, cost in new.items() if group.tier != PROOF}
     totals = share_totals(table)
     for group, cost in sorted(new.items(), key=lambda row: (-row[1].seconds / row[1].cases, row[0])):

@@ -1,4 +1,4 @@
-"""A pytest plugin that orders the tests and spreads them over the processes of xdist."""
+"""A pytest plugin that orders the tests and distributes them over xdist workers."""
 
 import pytest
 from xdist.scheduler import LoadGroupScheduling
@@ -20,10 +20,9 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Files with tests in a browser come last: Playwright keeps an event loop running, in which no other can be started.
-
-    Tests of the running product come just before: they take longest, and another process runs those files meanwhile.
-    Otherwise the expensive files come first, so that no process is left alone with one at the end.
+    """Files with browser tests come last: Playwright keeps an event loop running, which prevents starting another. Tests of the running
+    product come just before: they take longest, and another worker runs the browser files meanwhile. Otherwise expensive files come first,
+    so that no worker ends up as a straggler.
     """
     def marked(item: pytest.Item, name: str) -> bool:
         return item.get_closest_marker(name) is not None
@@ -44,7 +43,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 class WholeFiles(LoadGroupScheduling):
-    """Gives out tests by file, so that the runs and fixtures of a file are computed once; by group those that have one."""
+    """Schedules tests by xdist group if they have one, otherwise by file, so that a file's runs and fixtures are computed once."""
 
     def _split_scope(self, nodeid: str) -> str:
         return super()._split_scope(nodeid).partition("::")[0]

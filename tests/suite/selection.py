@@ -1,4 +1,4 @@
-"""A pytest plugin that selects a tier, a share or a subject, and says how to repeat what failed."""
+"""A pytest plugin that selects a tier, a share or a subject, and prints how to rerun failures."""
 
 import shlex
 from collections import Counter, defaultdict
@@ -21,7 +21,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Make `--share` a number. Workers of xdist get it from the process that starts them."""
+    """Convert `--share` to a number. xdist workers inherit it from the controller."""
     share = config.option.share
     if share == "commit":
         config.option.share = rotation.share_of_commit(config.rootpath)
@@ -45,13 +45,13 @@ def _wanted(config: pytest.Config) -> list[str]:
 
 
 def matches(group: Group, wanted: list[str]) -> bool:
-    """Whether a Group is about one of these subjects, or lies at one of these paths."""
+    """Whether a Group has one of these subjects or is under one of these paths."""
     file = group.test.partition("::")[0]
     return any(name in (group.subject, file) or file.startswith(f"{name}/") for name in wanted)
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """`quick_rows("a", "b")` keeps these rows of a parametrised test in `make test`, and makes proofs of the others."""
+    """`quick_rows("a", "b")` keeps these rows of a parametrised test in `make test`, and marks the others as `proof`."""
     mark = item.get_closest_marker("quick_rows")
     if mark and _row(item) not in mark.args:
         item.add_marker("proof")
@@ -62,7 +62,7 @@ def _row(item: pytest.Item) -> str:
 
 
 def missing_rows(items: list[pytest.Item]) -> list[str]:
-    """The names in `quick_rows` that no row has. Such a name would take a row out of `make test` unnoticed."""
+    """The names in `quick_rows` that match no row. Such a name would silently drop a row from `make test`."""
     marked = [(item.nodeid.partition("[")[0], mark, _row(item)) for item in items if (mark := item.get_closest_marker("quick_rows"))]
     named = {f"{function}[{name}]" for function, mark, _id in marked for name in mark.args}
     return sorted(named - {f"{function}[{row}]" for function, _mark, row in marked})
@@ -70,7 +70,7 @@ def missing_rows(items: list[pytest.Item]) -> list[str]:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Count all cases, then keep those that were asked for."""
+    """Count all cases, then keep the selected ones."""
     groups: dict[Group, list[pytest.Item]] = defaultdict(list)
     for item in items:
         groups[group_of(item)].append(item)
@@ -91,13 +91,13 @@ def keep(config: pytest.Config, items: list[pytest.Item], chosen: set[pytest.Ite
 
 
 def pytest_report_header(config: pytest.Config) -> list[str]:
-    """Name the share."""
+    """Report the selected share."""
     share = config.option.share
     return [] if share is None else [f"proofs: share {share} of {rotation.SHARES}; `make proof SHARE={share}` repeats it"]
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
-    """Print the commands that repeat what failed. A case is the same in every share, so its name is enough."""
+    """Print the commands that rerun the failures. A case is the same in every share, so its name is enough."""
     reports = [*terminalreporter.stats.get("failed", ()), *terminalreporter.stats.get("error", ())]
     if not reports:
         return

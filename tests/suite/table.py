@@ -14,23 +14,23 @@ from tests.suite.cases import PROOF, QUICK, Group
 FILE = "tests/costs.tsv"
 
 REFERENCE_PER_S = 30_000
-"""The reference machine: two idle cores, on which SimPy's documented pattern does so many requests per CPU-second."""
+"""The reference machine has two idle cores, and runs SimPy's documented pattern at this many requests per CPU-second."""
 
 QUICK_BUDGET_S = 920
 """`make test` in 8 minutes: 960 CPU-seconds, less start-up, collection and idle time."""
 
 SHARE_BUDGET_S = 1200
-"""What 25 minutes of `.ci/run` leave for `make proof` after installing, compiling, lint and `make test`."""
+"""The part of the 25 minutes of `.ci/run` left for `make proof` after installing, compiling, lint and `make test`."""
 
 SUBJECT_BUDGET_S = 2200
 """`make proof ONLY=subject` in 20 minutes."""
 
 UNRECORDED_S = 1.0
-"""The charge for a case that the table does not know: so much more than an average one that new tests must soon be recorded."""
+"""The cost assumed for an unrecorded case. It is far above the average, so that new tests must soon be recorded."""
 
 
 class Cost(NamedTuple):
-    """What all cases of a Group cost together. slot: for a proof, the share in which its first case runs."""
+    """The total cost of a Group's cases. slot: for a proof, the share in which its first case runs."""
 
     cases: int
     seconds: float
@@ -41,7 +41,7 @@ Table = dict[Group, Cost]
 
 
 def read(root: Path) -> Table:
-    """The table as it is committed."""
+    """Read the committed table."""
     with (root / FILE).open(encoding="utf-8", newline="") as lines:
         return {Group(row["tier"], row["test"], row["subject"]): Cost(int(row["cases"]), float(row["cpu_s"]), int(row["slot"] or 0))
                 for row in csv.DictReader(lines, delimiter="\t")}
@@ -57,7 +57,7 @@ def write(root: Path, table: Table) -> None:
 
 
 def estimated(table: Table, collected: Mapping[Group, int]) -> Table:
-    """The table, with a charge for the collected cases that it does not know."""
+    """The table, plus estimates for the collected cases that are not recorded in it."""
     result = dict(table)
     for group, cases in collected.items():
         known = table.get(group, Cost(0, 0.0))
@@ -68,12 +68,12 @@ def estimated(table: Table, collected: Mapping[Group, int]) -> Table:
 
 
 def quick_total(table: Table) -> float:
-    """What `make test` costs."""
+    """The total cost of `make test`."""
     return sum(cost.seconds for group, cost in table.items() if group.tier == QUICK)
 
 
 def subject_totals(table: Table) -> dict[str, float]:
-    """What all proofs of each subject cost, the most expensive first."""
+    """The total cost of each subject's proofs, most expensive first."""
     totals: Counter[str] = Counter()
     for group, cost in table.items():
         if group.tier == PROOF:

@@ -11,7 +11,7 @@ ADVICE = "run `make costs`; if that is not enough, make tests cheaper (docs/inte
 
 @pytest.fixture
 def costs(pytestconfig):
-    """The committed table, with a charge for each collected case that it does not know."""
+    """The committed table, plus an estimate for each collected case that is not recorded in it."""
     if pytestconfig.option.record_costs:
         pytest.skip("the table is being rewritten; `make costs` prints the new sums")
     return table.estimated(table.read(pytestconfig.rootpath), pytestconfig.stash[COLLECTED])
@@ -42,5 +42,5 @@ def test_every_recorded_file_exists(costs, pytestconfig):
     assert [file for file in files if not (pytestconfig.rootpath / file).is_file()] == [], "run `make costs`"
 
 
-def test_every_row_that_is_named_as_quick_exists(pytestconfig):
+def test_every_id_in_quick_rows_exists(pytestconfig):
     assert pytestconfig.stash[MISSING_ROWS] == []

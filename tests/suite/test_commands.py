@@ -1,4 +1,4 @@
-"""The plugins as `make test`, `make proof` and `make costs` use them, on a small project with a table of its own."""
+"""The plugins as `make test`, `make proof` and `make costs` use them, on a small project with its own cost table."""
 
 import os
 import re
@@ -34,7 +34,7 @@ def test_a_child_works(): subprocess.run([sys.executable, "-c", "import time\\nw
 
 @pytest.fixture
 def run(tmp_path):
-    """run(*options) -> what pytest prints in the small project."""
+    """run(*options) -> pytest's output in the small project."""
     (tmp_path / "pytest.ini").write_text("[pytest]\ntestpaths = tests\nmarkers =\n  proof\n  quick_rows\n")
     (tmp_path / "tests").mkdir()
     (tmp_path / "tests/test_small.py").write_text(TESTS)
@@ -53,7 +53,7 @@ def ran(output: str) -> list[str]:
     return re.findall(r"^tests/test_small.py::(\S+) (?:PASSED|FAILED)", output, re.MULTILINE)
 
 
-def test_a_share_runs_its_cases_and_says_how_to_repeat_a_failure(run):
+def test_share_runs_its_cases_and_prints_rerun_commands(run):
     output = run("-m", "proof", "--share=7")
     assert ran(output) == ["test_seeds[7-raft]", "test_seeds[7-paxos]"]
     assert "\n.venv/bin/python -m pytest 'tests/test_small.py::test_seeds[7-raft]'\nmake proof SHARE=7\n" in output
@@ -73,7 +73,7 @@ def test_only_the_named_rows_are_quick(run):
 
 
 @pytest.mark.proof
-def test_costs_are_recorded_with_those_of_child_processes_and_not_for_what_fails(run, tmp_path):
+def test_recorded_costs_include_child_processes_and_skip_failures(run, tmp_path):
     assert "Not recorded, because it failed: tests/test_small.py::test_seeds" in run("--record-costs=all")
     costs = {(group.tier, group.test.rpartition("::")[2], group.subject): cost for group, cost in table.read(tmp_path).items()}
     assert {group: cost.cases for group, cost in costs.items()} == {

@@ -27,7 +27,7 @@ def test_forty_consecutive_commits_run_each_case_and_cheap_ones_more_often(cost,
     assert seen == dict.fromkeys(range(cost.cases), times)
 
 
-def test_new_proofs_even_out_the_shares_and_old_ones_keep_their_turn():
+def test_new_proofs_balance_shares_and_old_ones_keep_their_slot():
     old = {proof("old"): Cost(1, 100, 7)}
     result = rotation.placed(old, {proof(f"new_{number}"): Cost(1, 100) for number in range(39)})
     assert result[proof("old")].slot == 7
@@ -35,7 +35,7 @@ def test_new_proofs_even_out_the_shares_and_old_ones_keep_their_turn():
     assert updated(result, {proof("old"): Cost(1, 120)}) == result | {proof("old"): Cost(1, 120, 7)}
 
 
-def test_the_share_follows_the_commits(tmp_path, monkeypatch):
+def test_share_advances_per_commit(tmp_path, monkeypatch):
     monkeypatch.setenv("GIT_CEILING_DIRECTORIES", str(tmp_path.parent))
 
     def git(*arguments: str) -> str:
@@ -56,24 +56,24 @@ def test_the_share_follows_the_commits(tmp_path, monkeypatch):
     ("tests/systems/raft/test_stories.py", ["paxos"], "raft"), ("tests/systems/test_truth_raft.py", [], "raft"),
     ("tests/scenarios/test_thousand_seeds.py", ["edge"], "edge"), ("tests/web/test_html_file.py", ["en", "paxos-duel"], "paxos"),
     ("tests/web/accounts/test_sign_in.py", ["en"], "web"), ("tests/test_deploy.py", [], "project")])
-def test_a_case_is_about_its_system_or_else_its_folder(file, parameters, subject):
+def test_case_subject_is_its_system_or_else_its_folder(file, parameters, subject):
     assert subject_of(file, parameters) == subject
 
 
-def test_the_table_is_read_as_it_was_written(tmp_path):
+def test_cost_table_round_trip(tmp_path):
     costs = {quick(1): Cost(3, 1.5), proof("long"): Cost(40, 600.0, 12)}
     (tmp_path / "tests").mkdir()
     table.write(tmp_path, costs)
     assert table.read(tmp_path) == costs
 
 
-def test_cases_that_are_not_recorded_use_up_the_budget():
+def test_unrecorded_cases_count_against_the_budget():
     costs = {quick(1): Cost(10, 1.0), quick(2): Cost(2, 10.0), quick(3): Cost(5, 2.0)}
     assert table.quick_total(table.estimated(costs, {quick(1): 10, quick(3): 4})) == 13
     assert table.quick_total(table.estimated(costs, {quick(1): 12, quick(2): 3, quick(4): 30})) == 13 + 2 + 5 + 30
 
 
-def test_a_sample_pays_for_its_first_fixtures_once():
+def test_sample_counts_fixture_setup_once():
     assert Sample(cases=2, setup_s=20, seconds=6).total_s(10) == 20 + 30
 
 

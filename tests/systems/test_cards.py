@@ -1,4 +1,4 @@
-"""What a system declares of the cards of its nodes reaches the browser, and names fields that exist."""
+"""The node card fields that a system declares are sent to the browser and exist on its nodes."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from tests.systems.systems import ACTORS, configs, start
 
 
 @pytest.mark.parametrize("key", ACTORS)
-def test_declared_fields_travel_to_the_browser_and_exist(key):
+def test_declared_fields_are_serialized_and_exist(key):
     facts, told = ACTORS[key], next(system for system in systems() if system["key"] == key)
     assert [told["status"], told["committed"]] == [None if fields is None else list(fields) for fields in (facts.status, facts.committed)]
     named = {*(facts.status or ()), *(facts.committed or ())}
@@ -19,7 +19,7 @@ def test_declared_fields_travel_to_the_browser_and_exist(key):
 
 
 @pytest.mark.parametrize("key", ACTORS)
-def test_cards_show_facts_that_their_nodes_have(key):
+def test_card_fields_exist_on_nodes(key):
     facts, told = ACTORS[key], next(system for system in systems() if system["key"] == key)
     assert told["cards"] == {role: list(fields) for role, fields in facts.cards.items()}
     had = {}
@@ -31,7 +31,7 @@ def test_cards_show_facts_that_their_nodes_have(key):
 
 
 @pytest.mark.parametrize("key", ACTORS)
-def test_logs_are_kept_in_fields_that_their_nodes_have(key):
+def test_log_fields_exist_on_nodes(key):
     facts, told = ACTORS[key], next(system for system in systems() if system["key"] == key)
     assert told["logs"] == {role: fields._asdict() for role, fields in facts.logs.items()}
     for node in start(facts).cluster.ordered if facts.logs else ():
@@ -41,7 +41,7 @@ def test_logs_are_kept_in_fields_that_their_nodes_have(key):
                 value = getattr(value, name)
 
 
-def test_raft_says_which_field_makes_a_leader():
+def test_raft_status_field_identifies_leader():
     run = start(ACTORS["raft"])
     run.advance(1 * S)
     words = {plain(getattr(node, ACTORS["raft"].status[0])) for node in run.cluster.of("server")}

@@ -1,4 +1,4 @@
-"""Systems and strategies of somebody's own, dropped into a copy of the project: what manage.py writes, and the examples of the manual."""
+"""Custom systems and strategies added to a copy of the project: those that manage.py generates, and the manual's examples."""
 
 import ast
 import json
@@ -36,7 +36,7 @@ print(json.dumps([said(line) for line in sys.argv[1:]]))
 
 
 def ran(folder: Path, *command: str) -> str:
-    """What Python prints in the copy; it must succeed."""
+    """Run Python in the copy and return its stdout. It must succeed."""
     done = subprocess.run([sys.executable, *command], cwd=folder, capture_output=True, text=True, check=False,
                           env=os.environ | {"PYTHONPATH": str(folder)})
     assert done.returncode == 0, done.stdout + done.stderr
@@ -44,12 +44,12 @@ def ran(folder: Path, *command: str) -> str:
 
 
 def managed(folder: Path, *lines: str) -> list[str]:
-    """What each of these commands of manage.py says in the copy, all in one process."""
+    """The output of each of these manage.py commands, all run in one process in the copy."""
     return json.loads(ran(folder, "-c", MANAGE, *lines))
 
 
 def placed(source: str) -> str:
-    """Where the file of an example belongs: a strategy says its name, a system is called by its title."""
+    """The file path for an example, from a strategy's name or a system's title."""
     name = re.search(r'name: Literal\["(\w+)"\]', source)
     if name:
         return f"{STRATEGIES}/{name[1]}.py"
@@ -59,9 +59,9 @@ def placed(source: str) -> str:
 
 @pytest.fixture(scope="module")
 def copy(tmp_path_factory):
-    """The project with a new system, a new strategy and the examples of the manual in it."""
+    """A copy of the project with a new system, a new strategy and the manual's examples."""
     folder = tmp_path_factory.mktemp("copy")
-    for part in ("simulator", "distviz", "tests", "templates"):  # with what is compiled already
+    for part in ("simulator", "distviz", "tests", "templates"):  # includes the compiled files
         shutil.copytree(ROOT / part, folder / part)
     for part in ("manage.py", "pyproject.toml"):
         shutil.copy2(ROOT / part, folder / part)
@@ -72,7 +72,7 @@ def copy(tmp_path_factory):
 
 
 @pytest.mark.proof
-def test_a_new_system_keeps_its_promise_and_a_hunt_finds_its_bug(copy):
+def test_new_system_keeps_invariant_and_hunt_finds_planted_bug(copy):
     hunt = "hunt my-system-first --seeds 20 --json"
     bug = f"{hunt} --set faulty=number_is_not_persisted"
     run, sound, faulty = map(json.loads, managed(copy, "simulate my-system-first --json", hunt, bug))
@@ -93,7 +93,7 @@ def test_new_strategies_balance(copy):
 
 
 @pytest.mark.proof
-def test_what_is_somebodys_own_passes_the_checks_of_every_system(copy):
+def test_custom_code_passes_conformance_tests(copy):
     files = [f"tests/systems/test_{name}.py" for name in ("conformance", "fault_matrix", "cards")]
     own = "my_system or token_ring or server_texts or marked and load_balancer"
     said = ran(copy, "-m", "pytest", "-q", *files, "tests/test_texts.py", "-k", own)
@@ -101,7 +101,7 @@ def test_what_is_somebodys_own_passes_the_checks_of_every_system(copy):
 
 
 @pytest.mark.proof
-def test_what_is_somebodys_own_is_tidy(copy):
+def test_custom_code_passes_lint(copy):
     own = [copy / placed(source) for source in EXAMPLES] + [copy / SYSTEMS / "my_system.py", copy / STRATEGIES / "my_strategy.py"]
     assert len(own) >= 4
     for file in own:
@@ -116,6 +116,6 @@ def test_what_is_somebodys_own_is_tidy(copy):
     ("new-system", "raft", "already"), ("new-system", "two-phase-commit", "already"),
     ("new-system", "two words", "is not a valid module name"), ("new-system", "class", "Python keyword"),
     ("new-strategy", "round-robin", "already"), ("new-strategy", "1st", "is not a valid module name")])
-def test_a_name_that_will_not_do_is_refused_in_a_sentence(command, name, word):
+def test_invalid_name_is_rejected_with_one_line_error(command, name, word):
     with pytest.raises(CommandError, match=rf"^[^\n]*{word}[^\n]*\.$"):
         call_command(command, name)

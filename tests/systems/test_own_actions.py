@@ -15,7 +15,7 @@ OBSERVED_NS = 200 * MS
 
 @dataclass(frozen=True)
 class Setup:
-    """Where an action makes sense. before: (ms, kind, target[, params]) of earlier actions. target None: the first node that suits."""
+    """The preconditions of an action. before: (ms, kind, target[, params]) of earlier actions. target None: the first eligible node."""
 
     config: dict = field(default_factory=dict)
     before: tuple = ()
@@ -74,7 +74,7 @@ def apply(run, action):
 
 
 def placebo(run, _action):
-    """Only the engine's part of an action, which by itself renumbers later events and wakes resting heartbeats."""
+    """Only the engine's part of an action, which by itself renumbers later events and resumes suspended heartbeats."""
     if run.facts.disturbed is not None:
         run.facts.disturbed(run.cluster)
     run.cluster.action_row()
@@ -87,7 +87,7 @@ def has_effect(key, kind) -> bool:
 
 @pytest.mark.quick_rows("paxos-propose", "sharded_files-create", "sharded_files-append", "sharded_files-read", "sharded_files-corrupt")
 @pytest.mark.parametrize(("key", "kind"), SPECS, ids=map("-".join, SPECS))
-def test_an_own_action_is_accepted_and_has_an_effect(key, kind):
+def test_system_action_is_accepted_and_has_an_effect(key, kind):
     assert has_effect(key, kind), "nothing changed: does it need an entry in SETUPS?"
 
 
@@ -97,7 +97,7 @@ def test_every_setup_belongs_to_an_action():
 
 @pytest.mark.parametrize("key", ACTORS)
 def test_an_action_that_does_nothing_is_caught(key, monkeypatch):
-    """In every system, since one whose runs differ from the placebo for another reason would pass whatever its actions do."""
+    """Checked for every system: if its runs differed from the placebo for another reason, any action would pass."""
     def ignored(cluster, spec):
         return (lambda *_, **__: None) if spec.kind == kind else doing(cluster, spec)
 

@@ -50,7 +50,7 @@ def survivors(key, config) -> set[str]:
     first = {type(node): node for node in reversed(run.cluster.ordered) if own_slots(type(node))}
     for role, node in first.items():
         if found := surviving_slots(run, node, kept(key, role)):
-            return {f"{role.__name__}.{name}" for name in found}  # the run cannot go on with a marker in it
+            return {f"{role.__name__}.{name}" for name in found}  # the run cannot continue with a marker in it
     return set()
 
 

@@ -14,7 +14,7 @@ TOLD = {key: facts for key, facts in registered().items() if facts.kernel == "ac
 SLOW = {"raft-lease_is_too_long", "raft-changes_two_servers_at_once", "replicated_log-commits_before_the_work",
         "replicated_log-acknowledges_before_the_isr", "replicated_log-isr_used_before_it_is_stored", "replicated_log-sequences_forgotten",
         "map_reduce-takes_both_attempts", "map_reduce-output_is_not_renamed"}
-"""These bugs show only late in a run, so their rows are proofs."""
+"""These bugs appear only late in a run, so their cases are marked `proof`."""
 EXPLAINED = [pytest.param(setup.system, setup, id=setup.name, marks=[pytest.mark.proof] * (setup.name in SLOW))
              for setup in setups().values() if not setup.variant and not TOLD[setup.system].compiled]
 
@@ -23,7 +23,7 @@ EXPLAINED = [pytest.param(setup.system, setup, id=setup.name, marks=[pytest.mark
     "edge-vectors_are_summed", "paxos-accepts_below_promise", "paxos-quorum_is_not_a_majority",
     "replicated_store-lets_go_before_the_decision", "replicated_store-reads_before_the_decision")
 @pytest.mark.parametrize(("system", "setup"), EXPLAINED)
-def test_the_chain_of_causes_holds_the_event_in_which_the_rule_was_broken(system, setup):
+def test_causal_chain_contains_event_where_bug_took_effect(system, setup):
     twin, seed = setup.bug, stored()[setup.name]["seed"]
     asked = setup.scenario(twin, seed)
     story = prepare(asked, seed).story(lambda story: bool(story.breaches))
@@ -41,7 +41,7 @@ def test_the_chain_of_causes_holds_the_event_in_which_the_rule_was_broken(system
 
 
 @pytest.mark.parametrize("system", TOLD)
-def test_a_system_has_words_for_each_of_its_messages_timers_and_actions(system):
+def test_every_message_timer_and_action_has_narration(system):
     facts = TOLD[system]
     kinds = {*(message.__name__ for message in facts.messages), *facts.timers}
     actions = {spec.kind for spec in facts.actions}
@@ -49,7 +49,7 @@ def test_a_system_has_words_for_each_of_its_messages_timers_and_actions(system):
     assert set(facts.story) - kinds - actions - {STARTS, STORED} == set(), "and for nothing else"
 
 
-def test_figure_8_without_the_rule_is_explained_by_the_write_its_copy_and_its_commit():
+def test_figure_8_violation_is_explained_by_write_replication_and_commit():
     asked = builtin()["raft-figure-8-broken"]
     story = prepare(asked).story()
     causality = Causality(story, asked.facts.times, asked.facts.story)
@@ -62,7 +62,7 @@ def test_figure_8_without_the_rule_is_explained_by_the_write_its_copy_and_its_co
     assert [step for step in told if step in steps] == steps
 
 
-def test_a_payment_that_happened_twice_is_explained_by_the_calls_that_led_to_it():
+def test_duplicate_payment_is_explained_by_its_call_chain():
     asked = builtin()["architecture-bug-to-find"]
     story = prepare(asked).story(lambda story: bool(story.breaches))
     breach = story.breaches[0]

@@ -24,7 +24,7 @@ def test_every_planted_bug_has_a_setup_and_every_setup_a_planted_bug(system):
     assert listed == set(registered()[system].twins), "list each planted bug in tests/systems/planted_bugs.py, then run `make witnesses`"
 
 
-def test_the_table_has_a_witness_for_each_setup_and_nothing_else():
+def test_stored_witnesses_match_setups():
     expected = {name: setup.invariant for name, setup in setups().items()}
     assert {name: witness["invariant"] for name, witness in stored().items()} == expected, "run `make witnesses`"
     assert [name for name, witness in stored().items() if witness["seed"] not in setups()[name].seeds] == []
@@ -32,7 +32,7 @@ def test_the_table_has_a_witness_for_each_setup_and_nothing_else():
 
 @every_witness
 def test_the_witness_violates_its_invariant_only_with_the_bug(system, setup):
-    """The run without the bug goes as far as the run with it."""
+    """The run without the bug stops at the same simulated time as the run with it."""
     seed = stored()[setup.name]["seed"]
     run = replay(setup, seed)
     assert setup.invariant in run.violated, f"if the random draws have changed, run `make witnesses ONLY={system}`"
@@ -44,14 +44,14 @@ def test_the_witness_violates_its_invariant_only_with_the_bug(system, setup):
 
 @pytest.mark.proof
 @every_witness
-def test_a_hunt_reports_the_witness_and_the_whole_run_without_the_bug_violates_nothing(system, setup):
+def test_hunt_reports_witness_and_full_run_without_bug_has_no_violation(system, setup):
     seed = stored()[setup.name]["seed"]
     found = hunt(setup.scenario(setup.bug, seed), [seed], model=setup.invariant if setup.in_history else "")
     assert setup.invariant in found["properties"]
     assert played(setup.scenario("none", seed), seed).breaches == {}
 
 
-def test_the_search_keeps_a_witness_that_holds_and_replaces_one_that_does_not(monkeypatch):
+def test_search_keeps_valid_witness_and_replaces_stale_one(monkeypatch):
     monkeypatch.setattr(witnesses, "search", lambda _setup: 77)
     valid = {SAMPLE.name: stored()[SAMPLE.name]}
     assert witnesses.updated(valid, [SAMPLE]) == (valid, [])

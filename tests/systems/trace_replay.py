@@ -1,4 +1,4 @@
-"""A naive reader of a protocol's trace: the state of all nodes at any time, from the rows that a browser gets."""
+"""A naive reader of a protocol's trace: reconstructs the state of all nodes at any time from the rows sent to the browser."""
 
 from bisect import bisect_right
 from collections import defaultdict
@@ -14,7 +14,7 @@ S = 10**9
 
 
 class Replay:
-    """One run. `metrics` and `samples` are the product's figures; everything else is read from the rows."""
+    """One run. `metrics` and `samples` are computed by the product; everything else is read from the rows."""
 
     def __init__(self, scenario, seed=None, journal=()):
         playing = prepare(scenario, seed, [act(scenario, action, field="journal") for action in journal])
@@ -44,7 +44,7 @@ class Replay:
         return [node for node, its_role in self.story.nodes.items() if its_role == role]
 
     def at(self, t_ns, node, field):
-        """A field, or the "state", of a node after all that happens up to and at this time."""
+        """A field, or the "state", of a node after all events up to and including this time."""
         history = self.histories[node, field]
         return history[bisect_right(history, t_ns, key=lambda change: change[0]) - 1][1]
 

@@ -33,7 +33,7 @@ class Witness(TypedDict):
 
 
 class Run(NamedTuple):
-    """The invariants that a run violated, and how far it went."""
+    """The invariants that a run violated, and its length."""
 
     violated: list[str]
     events: int

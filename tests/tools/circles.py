@@ -1,4 +1,4 @@
-"""Finds import circles between Python modules, imports inside functions included."""
+"""Finds import cycles between Python modules, including imports inside functions."""
 
 import ast
 from graphlib import CycleError, TopologicalSorter
@@ -8,7 +8,7 @@ from tests.tools.syntax import walk
 
 
 def circle(package: Path) -> list[str]:
-    """The modules of one import circle in `package`, its first one again at the end; [] where there is none."""
+    """The modules of one import cycle in `package`, with the first repeated at the end; [] if there is none."""
     files = {_name(file, package.parent): file for file in sorted(package.rglob("*.py"))}
     graph = {name: _imported(file, files) - {name} for name, file in files.items()}
     try:
@@ -23,16 +23,16 @@ def _name(file: Path, root: Path) -> str:
 
 
 def _imported(file: Path, known: dict[str, Path]) -> set[str]:
-    """The modules that `file` imports; of `from package import name` the module `name`, where there is one, else the package.
+    """The modules that `file` imports. `from package import name` counts as the module `name` if there is one, else as the package.
 
-    An import under `if TYPE_CHECKING` never runs, and does not count: without it, a node's helper functions could not name its type.
+    Imports under `if TYPE_CHECKING` never run and are ignored: a node's helper functions need them to name its type.
     """
     found, tree = set(), ast.parse(file.read_text(encoding="utf-8"))
     tree.body = [node for node in tree.body if not (isinstance(node, ast.If) and ast.unparse(node.test) == "TYPE_CHECKING")]
     for node in walk(tree):
         if isinstance(node, ast.Import):
-            found |= {one.name for one in node.names}
+            found |= {name.name for name in node.names}
         elif isinstance(node, ast.ImportFrom) and node.module:
-            inside = {f"{node.module}.{one.name}" for one in node.names}
+            inside = {f"{node.module}.{name.name}" for name in node.names}
             found |= {name if name in known else node.module for name in inside}
     return found & known.keys()

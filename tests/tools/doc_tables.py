@@ -55,7 +55,7 @@ def options(key: str) -> str:
 
 
 def _option_rows(properties: dict, root: dict, prefix: str, listed: dict[str, str], defaults: dict) -> Iterator[list[str]]:
-    """A group of options is spelled out where it first occurs; `listed` has that place for each group so far.
+    """A group of options is expanded where it first occurs; `listed` maps each group seen so far to that place.
 
     `defaults` are the values in a default config: the schema lacks those that come from a factory.
     """
@@ -82,7 +82,7 @@ def _option_rows(properties: dict, root: dict, prefix: str, listed: dict[str, st
 
 
 def _groups(node: dict, root: dict, suffix: str) -> Iterator[tuple[str, str]]:
-    """(reference, "[]" inside a list) of each group of options that `node` can be or hold."""
+    """(reference, "[]" inside a list) for each group of options that `node` can be or contain."""
     if "properties" in sheet.resolved(node, root) and "$ref" in node:
         yield node["$ref"], suffix
     for variant in (*node.get("anyOf", ()), *node.get("oneOf", ())):
@@ -182,7 +182,7 @@ TABLES = {"options": options, "invariants": invariants, "planted-bugs": planted_
 
 
 def generated(page: str) -> str:
-    """`page` with its tables as the code has them now."""
+    """`page` with its tables regenerated from the code."""
     return BLOCK.sub(lambda block: block[1] + TABLES[block[2]](block[3]) + block[5], page)
 
 

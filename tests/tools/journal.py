@@ -1,8 +1,6 @@
-"""A plug-in of pytest for runs that take long: what has passed is not played again, so that a run can be stopped and goes on.
+"""A pytest plugin that makes long runs resumable by deselecting tests that have passed: `python -m pytest -p tests.tools.journal ...`
 
-    python -m pytest -p tests.tools.journal ...
-
-`var/proof/` keeps the names of the tests that passed, in a file for each state of the code: whatever is changed, all begins anew.
+`var/proof/` stores the names of the passed tests, in one file per state of the code, so any change restarts the run.
 """
 
 import hashlib
@@ -12,11 +10,11 @@ from pathlib import Path
 import pytest
 
 UNREAD = {"var", "__pycache__"}
-"""Folders that do not count as code, besides those whose names begin with a dot."""
+"""Directories excluded from the digest, besides those whose names begin with a dot."""
 
 
 def digest(root: Path) -> str:
-    """Of every file below `root` that may change what a test says, and of this Python."""
+    """A hash of the Python version and of every file below `root` that may affect a test result."""
     found = hashlib.sha256(sys.version.encode())
     for path in sorted(_files(root)):
         found.update(f"\0{path.relative_to(root)}\0".encode())
@@ -34,7 +32,7 @@ def _files(folder: Path) -> list[Path]:
 
 
 class Journal:
-    """The tests that passed, one a line."""
+    """The tests that passed, one per line."""
 
     def __init__(self, path: Path, writes: bool):
         self.path, self.writes = path, writes
@@ -43,13 +41,13 @@ class Journal:
 
     @pytest.hookimpl(trylast=True)
     def pytest_collection_modifyitems(self, config: pytest.Config, items: list[pytest.Item]) -> None:
-        """Leave out what has passed."""
+        """Deselect the tests that have passed."""
         left = [item for item in items if item.nodeid not in self.passed]
         config.hook.pytest_deselected(items=[item for item in items if item.nodeid in self.passed])
         items[:] = left
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        """A test has passed once it is over and no part of it failed; one that was skipped is tried again."""
+        """Record a test after teardown if every phase passed. Skipped tests run again."""
         if not report.passed:
             self.failed.add(report.nodeid)
         elif report.when == "teardown" and report.nodeid not in self.failed and self.writes:
@@ -58,16 +56,16 @@ class Journal:
                 lines.write(report.nodeid + "\n")
 
     def pytest_report_header(self) -> str:
-        """How much is done already."""
+        """Report how many tests have already passed."""
         return f"{len(self.passed)} tests have passed before with this code ({self.path})"
 
     def pytest_sessionfinish(self, session: pytest.Session) -> None:
-        """Nothing left to play is no failure."""
+        """Having no tests left to run is not a failure."""
         if session.exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED and self.passed:
             session.exitstatus = pytest.ExitCode.OK
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Every process leaves out what has passed; the first one writes."""
+    """Every process deselects passed tests; only the controller writes the journal."""
     path = config.rootpath / "var" / "proof" / f"{digest(config.rootpath)}.txt"
     config.pluginmanager.register(Journal(path, writes=not hasattr(config, "workerinput")), "journal")

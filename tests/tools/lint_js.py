@@ -39,9 +39,10 @@ def lint(files: list[Path]) -> list[str]:
         raise RuntimeError(f"deno lint failed: {done.stderr}")
     report = json.loads(done.stdout)
     allowed = {("no-undef", f"{name} is not defined") for name in SETTINGS["globals"]}
-    findings = [f"{_relative(one['filename'])}:{one['range']['start']['line']}: {one['message']} ({one['code']})"
-                for one in report["diagnostics"] if (one["code"], one["message"]) not in allowed]
-    return sorted(findings + [f"{_relative(one['file_path'])}: {one['message']}" for one in report["errors"]])
+    findings = [
+        f"{_relative(diagnostic['filename'])}:{diagnostic['range']['start']['line']}: {diagnostic['message']} ({diagnostic['code']})"
+                for diagnostic in report["diagnostics"] if (diagnostic["code"], diagnostic["message"]) not in allowed]
+    return sorted(findings + [f"{_relative(error['file_path'])}: {error['message']}" for error in report["errors"]])
 
 
 def _relative(location: str) -> str:

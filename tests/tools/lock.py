@@ -26,15 +26,15 @@ def declared(lock: str) -> list[Requirement]:
     """The direct requirements in pyproject.toml from which this lock file is made."""
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))
     lines = project["dependency-groups"]["test"] if lock == TESTS else project["project"]["dependencies"]
-    return [one for one in map(Requirement, lines) if lock != DEPLOYMENT or one.name != EMBEDDED_BROKER]
+    return [requirement for requirement in map(Requirement, lines) if lock != DEPLOYMENT or requirement.name != EMBEDDED_BROKER]
 
 
 def pins(lock: str) -> list[Requirement]:
     """The lines of a lock file, with normalised names."""
     lines = (ROOT / lock).read_text(encoding="utf-8").splitlines()
     found = [Requirement(line) for line in lines if line and not line.startswith("#")]
-    for one in found:
-        one.name = canonicalize_name(one.name)
+    for pin in found:
+        pin.name = canonicalize_name(pin.name)
     return found
 
 
@@ -50,7 +50,7 @@ def uv(*arguments: str | Path, text: str = "", **variables: str) -> str:
 
 
 def write(lock: str, upgrade: list[str]) -> None:
-    """Resolve one lock file for all platforms and Pythons. Its present pins stay where they can."""
+    """Resolve one lock file for all platforms and Python versions, keeping existing pins where possible."""
     options = ["--upgrade"] if "all" in upgrade else [f"--upgrade-package={name}" for name in upgrade]
     if lock != RUNTIME:
         options += ["--constraints", RUNTIME]

@@ -21,7 +21,7 @@ ALL_CORES = ("--numprocesses=logical", "--maxprocesses=4", "--dist=loadgroup", "
 
 
 class Mutation(NamedTuple):
-    """A line of a file, what it is changed to, and a test that then fails; None if no test is known to."""
+    """A line of a file, its replacement, and a test that catches the change (None if none is known)."""
 
     file: str
     before: str

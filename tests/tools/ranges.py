@@ -19,7 +19,7 @@ SCENARIOS = ("one-slow-server", "architecture-three-layers", "raft-first-electio
 SELECTION = (
     "tests/runs/test_broker.py", "tests/web/test_backpressure.py",  # private names of kombu, Daphne, Twisted and Autobahn
     "tests/web/test_live.py::test_a_socket_gets_every_segment_of_a_run_as_it_is_computed",  # all processes together
-    "tests/runs/jobs/test_service.py::test_a_run_that_takes_all_memory_ends_with_a_message_and_keeps_its_segments",
+    "tests/runs/jobs/test_service.py::test_out_of_memory_run_reports_error_and_keeps_segments",
     "tests/web/test_socket.py", "tests/web/test_api.py", "tests/web/test_operators.py",
     "tests/web/test_static_files.py", "tests/web/accounts/test_organisation.py", "tests/web/accounts/test_tokens.py",
     "tests/scenarios/test_documents.py", "tests/parts/test_jit.py",
@@ -35,10 +35,10 @@ def environment(end: str) -> Path:
     subprocess.run([sys.executable, "-m", "venv", "--clear", "--without-pip", folder / "venv"], check=True)
     resolved = uv("compile", "pyproject.toml", *WHEELS, "--python", python, "--resolution", RESOLUTIONS[end],
                   "--no-header", "--no-annotate")
-    tools = {one.name for one in declared(TESTS)} - set(NOT_NEEDED)
+    tools = {requirement.name for requirement in declared(TESTS)} - set(NOT_NEEDED)
     uv("install", "--requirements", "-", *WHEELS, "--python", python,
-       text="\n".join([resolved, *(str(one) for one in pins(TESTS) if one.name in tools)]))
-    locked = {f"{one.name}{one.specifier}" for one in pins(RUNTIME)}
+       text="\n".join([resolved, *(str(pin) for pin in pins(TESTS) if pin.name in tools)]))
+    locked = {f"{pin.name}{pin.specifier}" for pin in pins(RUNTIME)}
     others = " ".join(line for line in resolved.split() if line not in locked)
     print(f"The {end} versions that differ from {RUNTIME}: {others or 'none'}", flush=True)
     return python

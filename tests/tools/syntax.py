@@ -1,10 +1,10 @@
-"""Walks Python syntax trees. Several tests read the whole code base, and `ast.walk` would be most of their time."""
+"""Walks Python syntax trees. Several tests read the whole code base, and `ast.walk` would dominate their run time."""
 
 import ast
 
 
 def walk(tree: ast.AST) -> list[ast.AST]:
-    """The nodes that `ast.walk` yields, in its order, without the contexts (Load, Store, Del), which say nothing."""
+    """The nodes that `ast.walk` yields, in the same order, without the uninformative contexts (Load, Store, Del)."""
     nodes = [tree]
     for node in nodes:
         for name, value in vars(node).items():

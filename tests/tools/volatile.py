@@ -1,4 +1,4 @@
-"""Finds working state that survives a crash although it should not.
+"""Finds volatile state that wrongly survives a crash.
 
 The engine clears a node's fields on restart, but not the slots that its class adds: `begin` or `on_restart` has to reset those.
 """
@@ -17,10 +17,10 @@ def own_slots(role: type[Node]) -> set[str]:
 
 
 def surviving_slots(run, node: Node, kept: set[str]) -> set[str]:
-    """Crash and restart `node`; its slots, other than `kept`, that were not reset.
+    """Crash and restart `node`, and return its slots, other than `kept`, that were not reset.
 
-    Each is overwritten with a marker while the node is down, so the result does not depend on what the node happened to hold.
-    A restart that computes with a marker raises, which reveals the same mistake.
+    Each is overwritten with a marker while the node is down, so the result does not depend on the node's previous state. A restart that
+    computes with a marker raises, which reveals the same bug.
     """
     volatile = own_slots(type(node)) - kept
     run.apply(Action(run.now_ns, "crash", node.id))

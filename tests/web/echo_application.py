@@ -1,4 +1,4 @@
-"""An application for tests of web servers: each address does one thing that a server must stand."""
+"""An application for testing web servers: each path exercises one case that a server must handle."""
 
 import asyncio
 import sys
@@ -22,7 +22,7 @@ async def answer(send, body: bytes = b"", status: int = 200) -> None:
 
 
 async def count(receive, send) -> None:
-    """How many bytes the body has."""
+    """Respond with the size of the request body in bytes."""
     size, more = 0, True
     while more:
         message = await receive()
@@ -31,7 +31,7 @@ async def count(receive, send) -> None:
 
 
 async def first(receive, send) -> None:
-    """The first part of a body, before there is another."""
+    """Echo the first chunk of the body without waiting for the rest."""
     await answer(send, (await receive())["body"])
 
 
@@ -46,7 +46,7 @@ async def fail_half_way(receive, send) -> None:
 
 
 async def flood(receive, send) -> None:
-    """100 MB as fast as the server takes them."""
+    """Send 100 MB as fast as the server accepts it."""
     sent[0] = 0
     await send({"type": "http.response.start", "status": 200, "headers": []})
     for _ in range(PIECES):

@@ -1,4 +1,4 @@
-"""Requests every GET route of the OpenAPI document and every page, so that a test of what must stay hidden covers new routes too."""
+"""Requests every GET route of the OpenAPI document and every page, so that tests for information leaks also cover new routes."""
 
 import json
 import re
@@ -15,7 +15,7 @@ from tests.web.test_html_file import BLOCK, content_of, segments_of
 
 PARAMETER = re.compile(r"\{\w+\}|<[\w:]+>")
 QUERIES = ("run", "scenario", "experiment", "hunt", "recording", "assignment")
-"""The query parameters with which forms are opened for an existing object."""
+"""The query parameters that open a form for an existing object."""
 
 COLLECTIONS = {"compare": "comparisons"}
 NO_OBJECTS = ("accounts", "follow", "systems", "admin", "schema", "docs", "jsi18n")
@@ -23,7 +23,7 @@ NO_OBJECTS = ("accounts", "follow", "systems", "admin", "schema", "docs", "jsi18
 
 
 def addresses(objects: dict[str, list[str]], events: tuple[int, ...] = (0,)) -> list[str]:
-    """All addresses for `objects`, {REST collection: ids or keys}. It must name every collection that has routes."""
+    """All URLs for `objects`, {REST collection: ids or keys}, which must include every collection that has routes."""
     api = [path for path, methods in document()["paths"].items() if "get" in methods]
     pages = [f"/{urlpattern.pattern}" for urlpattern in urls.urlpatterns if isinstance(urlpattern, URLPattern)]
     return [address for route in api + pages for address in _filled(route, objects, events)]
@@ -44,7 +44,7 @@ def _filled(route: str, objects: dict[str, list[str]], events: tuple[int, ...]) 
 
 
 def read(client: Client, address: str) -> tuple[int, str]:
-    """The status, and everything in the headers and the body as plain text: decompressed and without escapes."""
+    """The status, and the headers and body as plain text, decompressed and unescaped."""
     response = client.get(address)
     body = b"".join(response) if response.streaming else response.content
     if response.get("Content-Type") == "application/octet-stream":

@@ -1,4 +1,4 @@
-"""What a teacher's stage says, for tests of lessons."""
+"""The messages that a teacher's stage sends, for lesson tests."""
 
 import uuid
 
@@ -7,13 +7,13 @@ SHOWN = {"runs": [str(uuid.uuid4())], "comparison": None, "t_ns": 4.21e9, "said_
 
 
 class Teacher:
-    """The browser that leads: what it knows of its lesson, also after it has come back."""
+    """The browser that leads a lesson. It keeps its lesson state across reconnects."""
 
     def __init__(self, browser, lesson: str = "", key: str = "", window: str = "one"):
         self.browser, self.lesson, self.key, self.window, self.number = browser, lesson, key, window, 0
 
     async def show(self, take: bool = False, again: bool = False, **changed) -> dict:
-        """Show the stage with what has changed in it; what the server says. `again`: nothing has, only the clock went on."""
+        """Send the stage's state with the given changes and return the server's reply. `again`: nothing changed but the clock."""
         self.number += not again
         await self.browser.say(do="lead", lesson=self.lesson, key=self.key, window=self.window, take=take, number=self.number,
                                shown=SHOWN | changed, tag="lead")

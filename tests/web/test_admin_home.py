@@ -1,4 +1,4 @@
-"""The home page as staff choose it: their six, their order, no hole, and the way back."""
+"""Home page configuration by staff: the six featured scenarios, ordering, fallbacks and reverting."""
 
 import json
 
@@ -27,29 +27,29 @@ def boss(person, client_of):
 
 
 def choice(*keys: str, order: tuple[str, ...] = ()) -> dict:
-    """A choice of these Scenarios."""
+    """A choice that features these Scenarios."""
     return {"featured": [{"scenario": key, "picture": "overload", "question": WORDS, "text": WORDS} for key in keys], "order": list(order)}
 
 
 def choose(client, chosen: dict):
-    """The answer to it."""
+    """Submit a choice and return the response."""
     return client.post(URL, {"choice": json.dumps(chosen)}, follow=True)
 
 
 def shown(client) -> list[str]:
-    """The keys of the Scenarios with a question."""
+    """The keys of the featured Scenarios."""
     return [card["url"].split("/")[2] for card in client.get("/").context["home"]["featured"]]
 
 
 @pytest.mark.proof
-def test_the_six_are_those_that_staff_chose(boss, visitor):
+def test_featured_scenarios_are_configurable(boss, visitor):
     wanted = ["overload", "calm", *USUAL[:4]]
     choose(boss, choice(*wanted))
     assert shown(visitor) == wanted and "Why?" in visitor.get("/").content.decode()
 
 
 @pytest.mark.proof
-def test_a_scenario_that_is_gone_or_private_leaves_no_hole(boss, visitor, scenario_of):
+def test_deleted_or_private_featured_scenario_is_replaced(boss, visitor, scenario_of):
     own = scenario_of(Who(boss.user), visibility="public")
     choose(boss, choice("calm", own.key, *USUAL[:4]))
     assert shown(visitor) == ["calm", own.key, *USUAL[:4]]
@@ -60,18 +60,18 @@ def test_a_scenario_that_is_gone_or_private_leaves_no_hole(boss, visitor, scenar
     assert shown(visitor) == ["calm", USUAL[4], *USUAL[:4]]
 
 
-def test_fewer_than_six_are_filled_up_with_the_usual_ones(boss, visitor):
+def test_short_featured_list_is_padded_with_defaults(boss, visitor):
     choose(boss, choice("calm"))
     assert shown(visitor) == ["calm", *USUAL[:5]]
 
 
-def test_the_others_stand_in_the_order_that_staff_chose(boss, visitor):
+def test_other_scenarios_follow_configured_order(boss, visitor):
     choose(boss, choice(*USUAL, order=("raft-stale-read", "raft-bridge")))
     groups = {group["key"]: [line.key for line in group["lines"]] for group in visitor.get("/").context["home"]["groups"]}
     assert groups["raft"][:2] == ["raft-stale-read", "raft-bridge"] and len(groups["raft"]) == 13
 
 
-def test_each_choice_says_whose_it_is_and_can_be_taken_back(boss, visitor):
+def test_each_version_records_author_and_can_be_reverted(boss, visitor):
     choose(boss, choice("calm"))
     first = Version.objects.get()
     choose(boss, choice("overload"))
@@ -86,27 +86,27 @@ def test_each_choice_says_whose_it_is_and_can_be_taken_back(boss, visitor):
 @pytest.mark.parametrize("wrong", [
     "", "{", "3", "{}", "[" * 100_000, json.dumps(choice()), json.dumps(choice("calm", "calm")), json.dumps(choice(*"1234567")),
     json.dumps({**choice("calm"), "more": 1})])
-def test_a_wrong_choice_is_one_sentence_and_changes_nothing(boss, visitor, wrong):
+def test_invalid_choice_shows_one_error_and_is_not_saved(boss, visitor, wrong):
     answer = boss.post(URL, {"choice": wrong}, follow=True)
     assert len(list(answer.context["messages"])) == 1 and not Version.objects.exists()
 
 
 @pytest.mark.parametrize("version", ["0", "x", "9" * 30])
-def test_a_version_that_is_not_there_changes_nothing(boss, version):
+def test_restoring_unknown_version_returns_404(boss, version):
     assert boss.post(URL, {"version": version}).status_code == 404 and not Version.objects.exists()
 
 
-def test_a_choice_that_this_version_does_not_understand_gives_way_to_the_usual_one(boss, visitor):
+def test_unreadable_stored_choice_falls_back_to_default(boss, visitor):
     Version.objects.create(document={"featured": "all"})
     assert shown(visitor) == USUAL and boss.get(URL).status_code == 200
 
 
-def test_only_staff_who_may_change_scenarios_choose(person, client_of):
+def test_editing_needs_scenario_change_permission(person, client_of):
     assert client_of(person("member")).get(URL).status_code == 302
     assert client_of(person("watcher", is_staff=True)).get(URL).status_code == 403
 
 
-def test_the_oldest_versions_are_forgotten(boss):
+def test_oldest_versions_are_pruned(boss):
     for number in range(home_choice.versions.MAX_VERSIONS + 5):
         home_choice.choose(choice("calm", order=(str(number),)), Who(boss.user))
     assert Version.objects.count() == home_choice.versions.MAX_VERSIONS

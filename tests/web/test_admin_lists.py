@@ -1,4 +1,4 @@
-"""The administration as people use it: things are found by what they are called, and every word is in the reader's language."""
+"""Admin usability: objects are searchable by title, and all text is translated."""
 
 import re
 from html.parser import HTMLParser
@@ -15,11 +15,11 @@ pytestmark = pytest.mark.django_db
 BOTH = {"en": "Nine lives", "zh-hans": "九条命"}
 IDENTITY = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 NAMES = {"distviz", "boss", "API", "EN", "English", "JSON", "ID", "Paxos", "Multi", "Raft", "LINE", "MapReduce"}
-"""Words that are the same in both languages, and the title of what the test makes."""
+"""Words that are the same in both languages, and the title of the test's objects."""
 
 
 class Words(HTMLParser):
-    """The Latin words that a page shows, but for its scripts and what says that it is in English."""
+    """The Latin-script words on a page, except in scripts and content marked as English."""
 
     def __init__(self, page: str):
         super().__init__()
@@ -39,7 +39,7 @@ class Words(HTMLParser):
 
 @pytest.fixture
 def things(boss):
-    """{noun: a thing with a title in both languages}."""
+    """{model name: an object with a title in both languages}."""
     who, document = Who(boss.user), {**DOCUMENT, "title": BOTH}
     return {"scenario": service.save_scenario(document, who, "k1"), "run": service.create_run(document, who),
             "hunt": service.create_hunt({**PROTOCOL, "title": BOTH}, who, 10),
@@ -47,7 +47,7 @@ def things(boss):
 
 
 @pytest.mark.proof
-def test_everything_is_found_by_its_title_in_either_language(boss, things):
+def test_search_matches_title_in_either_language(boss, things):
     for noun, thing in things.items():
         for words, there in (("lives", True), ("九条", True), ("nine dogs", False)):
             page = boss.get(f"/admin/runs/{noun}/", {"q": words}).content.decode()
@@ -55,7 +55,7 @@ def test_everything_is_found_by_its_title_in_either_language(boss, things):
 
 
 @pytest.mark.proof
-def test_the_administration_speaks_chinese(boss, things):
+def test_admin_is_translated_to_chinese(boss, things):
     asked = ["/admin/", "/admin/password_change/", "/admin/runs/scenario/import/", "/admin/runs/scenario/add/", "/admin/auth/user/"]
     for noun, thing in things.items():
         asked += [f"/admin/runs/{noun}/", f"/admin/runs/{noun}/{thing.pk}/change/", f"/admin/runs/{noun}/{thing.pk}/delete/"]
@@ -66,7 +66,7 @@ def test_the_administration_speaks_chinese(boss, things):
     assert {url: words for url, words in left.items() if words} == {}
 
 
-def test_what_distviz_computes_ahead_is_told_from_what_people_made(boss, run_of):
+def test_filter_separates_precomputed_runs_from_user_runs(boss, run_of):
     run = run_of(Who(boss.user), 1, State.DONE)
     ahead = run_of(Who(boss.user), 1, State.DONE)
     Run.objects.filter(pk=ahead.pk).update(owner=None)
@@ -81,7 +81,7 @@ def test_scenarios_are_listed_by_system(boss):
     assert f"/scenario/{here.pk}/change/" in page and f"/scenario/{there.pk}/change/" not in page
 
 
-def test_who_deletes_a_scenario_is_told_of_nothing_that_stays(boss):
+def test_delete_confirmation_omits_builtin_scenarios(boss):
     own, builtin = (service.save_scenario({**DOCUMENT, "title": title}, Who(boss.user)) for title in ("Mine <b>", "Not mine"))
     Scenario.objects.filter(pk=builtin.pk).update(builtin=True)
     chosen = {"action": "delete_selected", "_selected_action": [own.pk, builtin.pk]}
@@ -89,7 +89,7 @@ def test_who_deletes_a_scenario_is_told_of_nothing_that_stays(boss):
     assert "Mine &lt;b&gt;" in page and "Not mine" not in page
 
 
-def test_a_new_password_is_set_on_a_page_of_ours(boss):
+def test_password_change_uses_site_template(boss):
     wrong = boss.post("/admin/password_change/", {"old_password": "wrong", "new_password1": "a", "new_password2": "b"})
     assert wrong.content.decode().count('role="alert"') >= 2 and "forms.css" not in wrong.content.decode()
     new = {"old_password": "secret", "new_password1": "correct horse", "new_password2": "correct horse"}

@@ -20,13 +20,13 @@ def save(boss, url, document, **more):
 
 
 def stored(key="mine"):
-    """As pages and runs read it."""
+    """The stored document, as pages and runs read it."""
     found = service.parsed(Scenario.objects.get(key=key)).document()
     return {name: value for name, value in found.items() if name != "keep_beats"}
 
 
 @pytest.mark.parametrize(("key", "option"), [("raft-isolated-leader", {"servers": 7}), ("one-slow-server", {})])
-def test_the_whole_document_survives_every_way_through_the_admin(boss, key, option):
+def test_document_survives_every_admin_operation(boss, key, option):
     original = builtin()[key].document()
     service.save_scenario(original, Who(boss.user), "original")
     copy = original | {"title": {"en": "Mine", "zh-hans": "我的"}, "config": original["config"] | option, "seed": 77}
@@ -47,7 +47,7 @@ def test_the_whole_document_survives_every_way_through_the_admin(boss, key, opti
     assert Run.objects.get().document["beats"] == copy["beats"]
 
 
-def test_actions_that_the_form_has_sorted_are_the_same_setup(boss):
+def test_reordered_actions_count_as_the_same_setup(boss):
     original = builtin()["raft-isolated-leader"].document()
     original["actions"] = [{"at_ns": at_ns, "kind": "crash", "target": f"server-{at_ns}", "params": {}} for at_ns in (2, 1)]
     save(boss, "/admin/runs/scenario/add/", original, key="original")
@@ -55,7 +55,7 @@ def test_actions_that_the_form_has_sorted_are_the_same_setup(boss):
     assert stored()["beats"] == original["beats"]
 
 
-def test_a_beat_that_no_longer_fits_is_an_error_and_stays_in_the_form(boss):
+def test_out_of_range_beat_is_an_error_and_stays_in_the_form(boss):
     original = builtin()["raft-isolated-leader"].document()
     last = original["beats"][-1]
     page = save(boss, "/admin/runs/scenario/add/", original | {"duration_s": last["at_ns"] / 1e9, "actions": []})

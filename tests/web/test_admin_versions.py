@@ -1,4 +1,4 @@
-"""What was changed in a scenario, by whom, and the way back; and what a new one begins with."""
+"""Scenario version history with authors, reverting, and the initial content of new scenarios."""
 
 import json
 
@@ -14,12 +14,12 @@ pytestmark = pytest.mark.django_db
 
 
 def save(client, scenario, document: dict, **more):
-    """The answer to the form."""
+    """Submit the change form and return the response."""
     body = {"key": scenario.key, "document": json.dumps(document), "visibility": "private", "owner": scenario.owner_id or ""}
     return client.post(f"/admin/runs/scenario/{scenario.pk}/change/", body | more)
 
 
-def test_a_change_is_taken_back_whole(boss, person, scenario_of):
+def test_revert_restores_full_document(boss, person, scenario_of):
     ada = person("ada")
     scenario = scenario_of(Who(ada))
     before = scenario.document
@@ -32,7 +32,7 @@ def test_a_change_is_taken_back_whole(boss, person, scenario_of):
     assert scenario.document == before and len(boss.get(url).context["versions"]) == 3
 
 
-def test_changes_of_the_owner_are_seen_too_and_saving_the_same_is_none(boss, person, scenario_of):
+def test_owner_edits_are_versioned_only_if_document_changes(boss, person, scenario_of):
     ada = Who(person("ada"))
     scenario = scenario_of(ada)
     service.change_scenario(scenario, ada, visibility="public")
@@ -42,19 +42,19 @@ def test_changes_of_the_owner_are_seen_too_and_saving_the_same_is_none(boss, per
 
 
 @pytest.mark.parametrize("version", ["", "x", "0", "9" * 30])
-def test_a_version_that_is_not_there_changes_nothing(boss, scenario_of, version):
+def test_restoring_unknown_version_returns_404(boss, scenario_of, version):
     scenario = scenario_of(Who(boss.user))
     assert boss.post(f"/admin/runs/scenario/{scenario.pk}/history/", {"version": version}).status_code == 404
 
 
-def test_who_may_only_look_takes_nothing_back(boss, person, client_of, scenario_of):
+def test_read_only_access_cannot_revert(boss, person, client_of, scenario_of):
     load_builtin()
     builtin = Scenario.objects.get(key="calm")
     assert boss.get(f"/admin/runs/scenario/{builtin.pk}/history/").status_code == 200
     assert boss.post(f"/admin/runs/scenario/{builtin.pk}/history/", {"version": "1"}).status_code == 403
 
 
-def test_a_new_scenario_begins_as_a_copy_and_remembers_of_what(boss):
+def test_copied_scenario_records_its_origin(boss):
     load_builtin()
     url = "/admin/runs/scenario/add/?from=calm"
     page = boss.get(url)
@@ -64,7 +64,7 @@ def test_a_new_scenario_begins_as_a_copy_and_remembers_of_what(boss):
     assert Scenario.objects.get(key="calmer").origin.key == "calm"
 
 
-def test_a_key_that_nobody_typed_is_made_from_the_title(boss):
+def test_blank_key_is_generated_from_title(boss):
     for title, key in (("Nine lives", "nine-lives"), ("Nine lives", "nine-lives-2"), ("九条命", "scenario"), ("九条命", "scenario-2")):
         body = {"key": "", "document": json.dumps({**DOCUMENT, "title": title}), "visibility": "private"}
         assert boss.post("/admin/runs/scenario/add/", body).status_code == 302
@@ -76,7 +76,7 @@ def test_a_key_that_nobody_typed_is_made_from_the_title(boss):
 
 
 @pytest.mark.proof
-def test_an_empty_one_can_be_begun_for_every_system(boss):
+def test_add_form_opens_for_every_system(boss):
     for system in service.systems():
         page = boss.get(f"/admin/runs/scenario/add/?system={system['key']}")
         assert page.context["page_data"]["card"]["system"] == system["key"]
@@ -90,7 +90,7 @@ def test_save_and_run_opens_the_stage(boss, scenario_of):
     assert answer["Location"] == f"/runs/{run.pk}/" and run.seed == 5 and run.scenario == scenario
 
 
-def test_what_was_typed_is_still_there_when_something_is_wrong(boss, scenario_of):
+def test_input_is_preserved_on_validation_error(boss, scenario_of):
     scenario = scenario_of(Who(boss.user))
     page = save(boss, scenario, {**DOCUMENT, "seed": 5}, key="not a key")
     assert json.loads(page.context["text"])["seed"] == 5 and "id_key-error" in page.content.decode()

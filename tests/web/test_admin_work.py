@@ -1,4 +1,4 @@
-"""Runs, hunts, experiments and comparisons are found, stopped and removed in the admin."""
+"""Searching, stopping and deleting runs, hunts, experiments and comparisons in the admin."""
 
 import pytest
 
@@ -18,11 +18,11 @@ def boss(person, client_of):
 
 
 def act(client, noun: str, name: str, *things, **more):
-    """The answer to an action of a list."""
+    """Run an admin list action and return the response."""
     return client.post(f"/admin/runs/{noun}/", {"action": name, "_selected_action": [item.pk for item in things]} | more, follow=True)
 
 
-def test_a_run_is_found_by_its_maker_its_title_and_its_scenario(boss, person, scenario_of):
+def test_run_search_matches_owner_title_and_scenario(boss, person, scenario_of):
     ada = Who(person("ada"))
     scenario = scenario_of(ada, title="Nine lives")
     run = service.create_run(scenario.document, ada, scenario=scenario)
@@ -32,7 +32,7 @@ def test_a_run_is_found_by_its_maker_its_title_and_its_scenario(boss, person, sc
         assert str(run.pk) in page and str(other.pk) not in page, words
 
 
-def test_what_is_being_computed_is_stopped(boss, person):
+def test_stop_action_cancels_active_jobs(boss, person):
     ada = Who(person("ada"))
     run, hunt = service.create_run(DOCUMENT, ada), service.create_hunt(PROTOCOL, ada, 10)
     comparison = service.create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], ada)
@@ -42,7 +42,7 @@ def test_what_is_being_computed_is_stopped(boss, person):
     assert set(Run.objects.values_list("state", flat=True)) == {State.CANCELLED} and Hunt.objects.get().state == State.CANCELLED
 
 
-def test_what_is_removed_is_stopped_first(boss, person):
+def test_active_jobs_can_be_deleted(boss, person):
     ada = Who(person("ada"))
     run, hunt = service.create_run(DOCUMENT, ada), service.create_hunt(PROTOCOL, ada, 10)
     for noun, thing in (("run", run), ("hunt", hunt)):
@@ -51,7 +51,7 @@ def test_what_is_removed_is_stopped_first(boss, person):
     assert not Run.objects.exists() and not Hunt.objects.exists()
 
 
-def test_a_run_goes_and_its_branches_stay(boss, person, run_of):
+def test_deleting_run_keeps_its_branches(boss, person, run_of):
     ada = Who(person("ada"))
     run = run_of(ada, 1, State.DONE)
     branch = service.branch(run, 0, {"kind": "crash", "target": "server-1"}, ada)
@@ -60,7 +60,7 @@ def test_a_run_goes_and_its_branches_stay(boss, person, run_of):
     assert Run.objects.get() == branch
 
 
-def test_an_account_goes_with_its_things_and_others_keep_theirs(boss, person, run_of, recording_of):
+def test_deleting_account_deletes_only_its_own_objects(boss, person, run_of, recording_of):
     ada, bob = Who(person("ada")), Who(person("bob"))
     run = run_of(ada, 1, State.DONE, visibility="public")
     recording = recording_of(ada, visibility="public")
@@ -74,14 +74,14 @@ def test_an_account_goes_with_its_things_and_others_keep_theirs(boss, person, ru
     assert set(Run.objects.all()) == {branch, replay} and not Recording.objects.exists()
 
 
-def test_an_account_that_is_busy_can_be_deleted(boss, person):
+def test_account_with_active_jobs_can_be_deleted(boss, person):
     ada = Who(person("ada"))
     service.create_run(DOCUMENT, ada), service.create_hunt(PROTOCOL, ada, 10)
     boss.post("/admin/auth/user/", {"action": "delete_selected", "_selected_action": [ada.user.pk], "post": "yes"})
     assert not Run.objects.exists() and not Hunt.objects.exists()
 
 
-def test_a_lane_goes_with_its_comparison(boss, person):
+def test_lane_is_deleted_only_with_its_comparison(boss, person):
     ada = Who(person("ada"))
     comparison = service.create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], ada)
     page = act(boss, "run", "delete_selected", comparison.runs.first(), post="yes")

@@ -1,4 +1,4 @@
-"""Traces and compose files are sent where logs are sent, and become scenarios of whoever sends them."""
+"""Traces and compose files are uploaded in the same place as logs, and become scenarios owned by the uploader."""
 
 import gzip
 import io
@@ -19,7 +19,7 @@ PIECES = numbered(Piece("shop", "GET /orders", 0, 900, "server", children=[
 
 
 def upload(client, content, name, url=ARCHITECTURE, **more):
-    """The answer to an upload."""
+    """Upload a file and return the response."""
     file = io.BytesIO(content.encode() if isinstance(content, str) else content)
     file.name = name
     return client.post(url, {"file": file, **more})
@@ -28,7 +28,7 @@ def upload(client, content, name, url=ARCHITECTURE, **more):
 @pytest.mark.parametrize(("content", "name"), [
     *[(write(PIECES), "orders.json") for write in FORMATS], (gzip.compress(otlp(PIECES).encode(), mtime=0), "orders.jsonl.gz"),
     (SHOP, "docker-compose.yml"), (SHOP, "copied.txt")], ids=lambda value: str(value[:20]))
-def test_a_file_that_shows_an_architecture_becomes_a_scenario_of_ones_own(visitor, content, name):
+def test_architecture_upload_creates_private_scenario(visitor, content, name):
     assert upload(visitor, content, name, "/api/recordings/preview/").json()["send_to"] == ARCHITECTURE
     refused = upload(visitor, content, name, "/api/recordings/")
     assert refused.status_code == 415 and ARCHITECTURE in refused.json()["error"]
@@ -49,7 +49,7 @@ def test_a_file_is_read_in_a_job_process(visitor):
     assert refused.status_code == 400 and "cut off" in refused.json()["error"]
 
 
-def test_what_the_file_leaves_open_is_told_in_both_languages(visitor):
+def test_import_warnings_are_in_both_languages(visitor):
     made = upload(visitor, "include: [more.yml]\nservices: {web: {image: web}}", "compose.yaml").json()
     text = made["document"]["text"]
     assert "The file includes other files that were not uploaded: more.yml." in text["en"]
@@ -61,14 +61,14 @@ def test_what_the_file_leaves_open_is_told_in_both_languages(visitor):
     (otlp(PIECES)[:300], "traces.json", "truncated"), ("services:\n\tweb: 1\n", "compose.yml", "Line 2 is indented with a tab"),
     ("services: {db: {image: postgres}}", "compose.yml", "no service that can handle requests"),
     ("apiVersion: v1\nkind: Pod\n", "pod.yaml", "Kubernetes")])
-def test_what_shows_none_is_refused_in_a_sentence(visitor, content, name, said):
+def test_invalid_file_gets_one_line_error(visitor, content, name, said):
     answer = upload(visitor, content, name)
     assert answer.status_code == 400 and answer.json()["field"] == "file"
     assert said in answer.json()["error"] and "\n" not in answer.json()["error"]
     assert not Scenario.objects.filter(builtin=False).exists()
 
 
-def test_a_visitor_in_deployed_mode_makes_none(client, settings):
+def test_visitor_cannot_upload_in_deployed_mode(client, settings):
     settings.DISTVIZ_OPEN = False
     assert upload(client, SHOP, "compose.yml").status_code == 403
 
@@ -76,19 +76,19 @@ def test_a_visitor_in_deployed_mode_makes_none(client, settings):
 @pytest.mark.parametrize("log", [
     '{"ts": 1, "traceID": "a", "spanID": "b", "duration": 0.1}', '{"traceId": "a", "spanId": "b", "timestamp": 3, "path": "/services:"}',
     "GET /services: 200", "time,services\n1,2", ""])
-def test_a_log_stays_a_log(log):
+def test_log_is_not_detected_as_architecture(log):
     file = io.BytesIO(log.encode())
     assert kind_of_file(file, "log.json") is None and file.tell() == 0
 
 
-def test_whoever_says_how_to_read_it_may_read_traces_as_a_log(visitor):
+def test_explicit_mapping_reads_traces_as_a_log(visitor):
     text = "\n".join(f'{{"traceId": "{at}", "localEndpoint": {{}}, "timestamp": {at}.5}}' for at in range(20))
     assert upload(visitor, text, "log.jsonl", "/api/recordings/preview/").json()["send_to"]
     mapping = '{"format": "jsonl", "time": "timestamp", "time_unit": "s"}'
     assert upload(visitor, text, "log.jsonl", "/api/recordings/preview/", mapping=mapping).json()["rows"] == 20
 
 
-def test_a_log_of_functions_is_kept_with_a_scenario_of_functions(visitor):
+def test_invocation_log_creates_serverless_scenario(visitor):
     rows = "".join(f"app,{name},{end},1\n" for end, name in enumerate(("resize", "mail", "resize"), 1))
     kept = upload(visitor, f"app,func,end_timestamp,duration\n{rows}", "calls.csv", "/api/recordings/")
     assert kept.status_code == 201, kept.content

@@ -1,4 +1,4 @@
-"""What every web server must do for distviz: Daphne by each of its commands, which simulator/web/backpressure.py changes, and uvicorn."""
+"""What distviz requires of every web server: Daphne under each of its commands (patched by simulator/web/backpressure.py), and uvicorn."""
 
 import http.client
 import json
@@ -36,7 +36,7 @@ def server(request):
 
 
 def ask(port: int, path: str, body=None, **more) -> tuple[int, bytes]:
-    """Status and body of the answer to a request on a connection of its own."""
+    """The response status and body for a request on a new connection."""
     with closing(http.client.HTTPConnection("127.0.0.1", port, timeout=60)) as connection:
         connection.request("GET" if body is None else "POST", path, body, **more)
         answer = connection.getresponse()
@@ -44,14 +44,14 @@ def ask(port: int, path: str, body=None, **more) -> tuple[int, bytes]:
 
 
 def talk(port: int, path: str, head: str, chunks=()) -> tuple[int, bytes]:
-    """Status and body of the answer to a request that is sent as far as the server lets it."""
+    """The response status and body for a request that is sent until the server stops accepting it."""
     with socket.create_connection(("127.0.0.1", port), 60) as wire:
         wire.sendall(f"POST {path} HTTP/1.1\r\nHost: localhost\r\n{head}\r\n\r\n".encode())
         try:
             for chunk in chunks:
                 wire.sendall(chunk)
         except OSError:
-            pass  # it has stopped listening; what it said may still be there
+            pass  # the server stopped reading; its response may still be readable
         with closing(http.client.HTTPResponse(wire)) as answer:
             answer.begin()
             return answer.status, answer.read()
@@ -59,13 +59,13 @@ def talk(port: int, path: str, head: str, chunks=()) -> tuple[int, bytes]:
 
 @pytest.mark.quick_rows("uvicorn-True")
 @pytest.mark.parametrize("chunked", [False, True])
-def test_a_body_arrives_whole(server, chunked):
+def test_full_body_is_received(server, chunked):
     pieces = [bytes(size) for size in (1, 70_000, 400_000)]
     headers = {} if chunked else {"Content-Length": str(sum(map(len, pieces)))}
     assert ask(server[0], "/api/recordings/", iter(pieces), headers=headers, encode_chunked=chunked) == (200, b"470001")
 
 
-def test_one_connection_carries_several_requests(server):
+def test_keep_alive_connection_is_reused(server):
     with closing(http.client.HTTPConnection("127.0.0.1", server[0], timeout=60)) as connection:
         for size in (0, 5, 300_000, 5):
             connection.request("POST", "/api/recordings/", bytes(size))
@@ -74,7 +74,7 @@ def test_one_connection_carries_several_requests(server):
             assert connection.sock is wire
 
 
-def test_the_application_is_asked_before_the_body_is_there(server):
+def test_application_is_called_before_body_is_complete(server):
     assert talk(server[0], "/first", "Content-Length: 900000", [b"begin"]) == (200, b"begin")
 
 
@@ -86,21 +86,21 @@ def test_two_gigabytes_are_refused_unread(server):
     assert resident_mb(process.pid) - before < 10
 
 
-def test_who_sends_on_reads_the_refusal_all_the_same(server):
+def test_client_that_keeps_sending_still_gets_413(server):
     status, body = ask(server[0], "/api/recordings/", bytes(30 * LIMIT))
     assert status == 413 and json.loads(body)["error"]
 
 
-def test_an_endless_body_is_refused_where_it_goes_over(server):
+def test_chunked_body_is_rejected_at_the_limit(server):
     chunk = b"f4240\r\n" + bytes(1_000_000) + b"\r\n"
     assert talk(server[0], "/api/recordings/", "Transfer-Encoding: chunked", [chunk] * 20)[0] == 413
 
 
-def test_a_failure_is_an_answer(server):
+def test_exception_returns_500(server):
     assert ask(server[0], "/fail")[0] == 500
 
 
-def test_an_answer_that_breaks_off_closes_its_own_connection_alone(server):
+def test_aborted_response_closes_only_its_connection(server):
     with closing(http.client.HTTPConnection("127.0.0.1", server[0], timeout=60)) as other:
         other.connect()
         for _ in range(2):
@@ -112,7 +112,7 @@ def test_an_answer_that_breaks_off_closes_its_own_connection_alone(server):
 
 
 @pytest.mark.quick_rows("uvicorn")
-def test_an_answer_waits_for_a_client_that_does_not_read(server):
+def test_slow_reader_applies_backpressure(server):
     with closing(http.client.HTTPConnection("127.0.0.1", server[0], timeout=60)) as slow:
         slow.request("GET", "/flood")
         answer = slow.getresponse()

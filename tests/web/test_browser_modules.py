@@ -1,4 +1,4 @@
-"""A page names in its head every module that it will load, so that a browser waits for one round of answers, not for one a floor."""
+"""A page preloads all its modules in its head, so the browser waits for one round trip instead of one per import level."""
 
 import re
 from pathlib import Path
@@ -28,7 +28,7 @@ def addresses(*files) -> set[str]:
 @pytest.mark.parametrize("path", [
     "/", "/runs/", "/hunts/", "/experiments/", "/judge/", "/recordings/", "/systems/raft/", "/scenarios/{}/",
     "/compare/new/?scenario={}", "/experiments/new/?scenario={}"])
-def test_a_page_asks_at_once_for_what_it_will_load(visitor, scenario_of, path):
+def test_page_preloads_its_modules(visitor, scenario_of, path):
     answer = visitor.get(path.format(scenario_of(who_of(visitor)).key))
     name = re.search(r'data-page="(\w+)"', answer.content.decode())[1]
     thumbnail = [MAIN.parent / "systems/load_balancer/thumbnail.js"] if name == "scenario" else []
@@ -39,7 +39,7 @@ def test_a_page_asks_at_once_for_what_it_will_load(visitor, scenario_of, path):
     ("/scenarios/{}/", ["thumbnail", "editor"]), ("/compare/new/?scenario={}", ["editor"]), ("/experiments/new/?scenario={}", ["editor"])])
 @pytest.mark.parametrize(("system", "available"), [("architecture", "editor"), ("edge", "thumbnail")])
 @pytest.mark.proof
-def test_a_form_names_the_parts_of_its_system_only(visitor, scenario_of, path, parts, system, available):
+def test_form_references_only_its_systems_assets(visitor, scenario_of, path, parts, system, available):
     document = next(scenario for scenario in builtin().values() if scenario.system == system).document()
     page = visitor.get(path.format(scenario_of(who_of(visitor), **document).key)).content.decode()
     assert re.findall(r'data-system="(\w+)" data-system-part="(\w+)"', page) == ([(system, available)] if available in parts else [])
@@ -50,17 +50,17 @@ def test_a_form_names_the_parts_of_its_system_only(visitor, scenario_of, path, p
 @pytest.mark.parametrize(("scenario", "page", "own"), [
     ("raft-first-election", "stage/stage_actors.js", ["systems/raft/raft.js"]), ("one-slow-server", "systems/load_balancer/stage.js", []),
     ("hdfs-lost-rack", "stage/stage_actors.js", ["systems/sharded_files/sharded_files.js"])])
-def test_a_stage_asks_at_once_for_its_kernel_s_modules_and_its_system_s_own(visitor, run_of, scenario, page, own):
+def test_stage_preloads_kernel_and_system_modules(visitor, run_of, scenario, page, own):
     run = run_of(who_of(visitor), 3, State.DONE, **builtin()[scenario].document())
     files = [MAIN, *(MAIN.parent / name for name in (page, *own))]
     assert preloaded(visitor.get(f"/runs/{run.pk}/")) == addresses(*files)
 
 
-def test_every_module_is_met_once_and_what_is_not_there_is_left_out():
+def test_duplicate_and_missing_modules_are_omitted():
     names = with_imports("distviz/main.js", "distviz/nothing.js", "distviz/main.js")
     assert names[0] == "distviz/main.js" and len(names) == len(set(names)) == len(loaded(MAIN))
 
 
-def test_the_modules_of_pages_are_those_that_the_entry_opens():
+def test_page_modules_match_entry_point_dynamic_imports():
     assert set(PAGES.values()) | {"stage/stage_actors.js", "systems/load_balancer/stage.js"} == {
         module.path.relative_to(MAIN.parent).as_posix() for module in opened(MAIN)}

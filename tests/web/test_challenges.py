@@ -1,4 +1,4 @@
-"""Challenges on pages and over REST: begin one, be judged, hand in, and see the list as its teacher alone."""
+"""Challenges on pages and over REST: starting, grading, submitting, and the results list that only the teacher sees."""
 
 import csv
 import io
@@ -17,7 +17,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture(autouse=True)
 def challenge(monkeypatch):
-    """"In doubt"; nothing is announced."""
+    """The "In doubt" challenge, with notifications disabled."""
     for module in ("leased_work", "runs.worker", "runs.creation"):
         monkeypatch.setattr(f"simulator.runs.{module}.announce", lambda *what: None)
     documents = repository.challenges()
@@ -32,7 +32,7 @@ def post(client, path: str, body: dict):
 
 
 def solved(client, assignment: Assignment | None = None) -> str:
-    """The id of a run in which this person solved it, by the usual means."""
+    """Solve the challenge through the normal routes as this client, and return the run's id."""
     query = f"?assignment={assignment.pk}" if assignment else ""
     begun = client.post(f"/challenges/commit-in-doubt/{query}").url.split("/")[2]
     worker.execute(begun, "task")
@@ -42,7 +42,7 @@ def solved(client, assignment: Assignment | None = None) -> str:
 
 
 def given(teacher) -> Assignment:
-    """An assignment, made with the form."""
+    """Create an assignment through the form."""
     typed = {"title": "Week 3", "challenge": ["commit-in-doubt"], "due": "2100-01-01T18:00", "behind_min": "-60"}
     made = teacher.post("/assignments/new/", typed)
     return Assignment.objects.get(pk=made.url.split("/")[2])
@@ -57,7 +57,7 @@ def test_every_page_opens_in_both_languages(visitor, language):
             else "Overlapping quorums: choose R and W") in visitor.get("/challenges/store-quorums/").content.decode()
 
 
-def test_a_challenge_is_begun_with_the_options_of_its_form(visitor):
+def test_challenge_starts_with_form_options(visitor):
     begun = visitor.post("/challenges/store-quorums/", {"replication.r": "2", "replication.w": "3"})
     assert Run.objects.get().document["config"]["replication"]["w"] == 3
     assert Try.objects.get().challenge.key == "store-quorums"
@@ -69,7 +69,7 @@ def test_a_challenge_is_begun_with_the_options_of_its_form(visitor):
     assert refused.status_code == 400 and "must be a number from 1 to 3" in refused.content.decode() and Run.objects.count() == 1
 
 
-def test_a_student_plays_hands_in_and_is_in_the_teachers_list(visitor, client_of):
+def test_student_submission_appears_in_teachers_results(visitor, client_of):
     teacher = client_of()
     teacher.get("/challenges/")
     assignment = given(teacher)
@@ -89,13 +89,13 @@ def test_a_student_plays_hands_in_and_is_in_the_teachers_list(visitor, client_of
 
 
 @pytest.mark.parametrize(("host", "told"), [("localhost:8000", True), ("testserver", False)])
-def test_a_teacher_is_told_where_no_student_could_open_the_link(visitor, host, told):
+def test_teacher_is_warned_about_localhost_link(visitor, host, told):
     visitor.get("/challenges/")
     page = visitor.get(f"/assignments/{given(visitor).pk}/", headers={"host": host}).content.decode()
     assert f"http://{host}/assignments/" in page and ("This address only works on this machine." in page) == told
 
 
-def test_a_student_sees_only_their_own(visitor, client_of):
+def test_student_sees_only_own_submissions(visitor, client_of):
     teacher, other = client_of(), client_of()
     teacher.get("/challenges/"), other.get("/challenges/")
     assignment = given(teacher)
@@ -111,14 +111,14 @@ def test_a_student_sees_only_their_own(visitor, client_of):
     assert teacher.post(f"/assignments/{assignment.pk}/").status_code == 302 and not Assignment.objects.exists()
 
 
-def test_a_rule_is_named_by_the_keys_that_are_offered(visitor):
+def test_answer_must_be_an_offered_key(visitor):
     offered = visitor.get("/api/challenges/commit-bug/").json()["answers"]
     assert {"forgets_too_early", "presumes_wrongly"} < {choice["key"] for choice in offered}
     refused = post(visitor, "/api/challenges/commit-bug/judge/", {"run": solved(visitor), "answer": "luck"})
     assert refused.status_code == 400 and refused.json()["field"] == "answer"
 
 
-def test_where_people_sign_in_a_visitor_may_look_and_a_member_plays(client_of, person, settings):
+def test_deployed_mode_needs_sign_in_to_start_but_not_to_view(client_of, person, settings):
     settings.DISTVIZ_OPEN = False
     stranger, member = client_of(), client_of(person("ada", first_name="Ada", last_name="Lovelace"))
     assert stranger.get("/challenges/commit-in-doubt/").status_code == 200
@@ -130,7 +130,7 @@ def test_where_people_sign_in_a_visitor_may_look_and_a_member_plays(client_of, p
     assert made.json()["name"] == "Ada Lovelace"
 
 
-def test_a_challenge_travels_as_a_file_and_comes_in_only_with_a_solution_that_passes(visitor, boss):
+def test_challenge_exports_and_import_needs_passing_solution(visitor, boss):
     assert visitor.get("/api/challenges/commit-in-doubt/document.json").status_code == 403, "it holds the solution"
     document = json.loads(boss.get("/api/challenges/commit-in-doubt/document.json").content)
     sent = visitor.post("/challenges/new/", {"file": SimpleUploadedFile("c.json", json.dumps(document).encode())})
@@ -143,7 +143,7 @@ def test_a_challenge_travels_as_a_file_and_comes_in_only_with_a_solution_that_pa
         assert visitor.post("/challenges/new/", {"file": SimpleUploadedFile("c.json", content)}).status_code == 400
 
 
-def test_a_challenge_is_written_without_json(visitor):
+def test_challenge_is_authored_with_a_form(visitor):
     run = solved(visitor)
     draft = visitor.get(f"/challenges/new/?run={run}").context["draft"]
     typed = {"title_en": "Mine", "title_zh": "我的", "hints_en": "one\ntwo", "faults": "1", "level": "2",

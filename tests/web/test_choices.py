@@ -1,4 +1,4 @@
-"""What begins something offers the scenarios that it can; lists of hunts and experiments hold one's own."""
+"""Creation pages offer the eligible scenarios; hunt and experiment lists show the user's own."""
 
 import re
 
@@ -22,17 +22,17 @@ GRID = {"axes": [{"path": "strategy", "values": [{"name": "random"}]}], "seeds":
 
 @pytest.fixture(autouse=True)
 def no_worker(monkeypatch):
-    """Experiments stay as they are made."""
+    """Experiments are created but not queued."""
     monkeypatch.setattr(task_queue, "queue_experiment", lambda *what: None)
 
 
 def offered(client, url: str) -> list[str]:
-    """The keys of the Scenarios that a page leads on with."""
+    """The keys of the Scenarios that a page links to."""
     return re.findall(rf'href="{url}\?scenario=([^"&]+)"', client.get(url).content.decode())
 
 
 @pytest.mark.parametrize("url", ABLE)
-def test_every_scenario_is_offered_that_can_be_begun_with(visitor, scenario_of, url):
+def test_every_eligible_scenario_is_offered(visitor, scenario_of, url):
     load_builtin()
     own = scenario_of(who_of(visitor)).key
     wanted = {key for key, document in builtin().items() if ABLE[url](document.system)} | ({own} if ABLE[url]("load_balancer") else set())
@@ -62,7 +62,7 @@ def test_no_document_is_read_for_a_list(visitor, monkeypatch, url):
 
 @pytest.fixture
 def made(visitor):
-    """{list: (address of one called Ten servers, address of one with a title in two languages)}, all the visitor's."""
+    """{list: (URL of an item titled Ten servers, URL of an item with a bilingual title)}, all owned by the visitor."""
     who = who_of(visitor)
     both = {"title": {"en": "Nine lives", "zh-hans": "九条命"}}
     hunts = [service.create_hunt({**PROTOCOL, **more}, who, 10) for more in ({"title": "Ten servers"}, both)]
@@ -71,7 +71,7 @@ def made(visitor):
 
 
 @pytest.mark.parametrize("noun", ["hunts", "experiments"])
-def test_ones_own_are_found_by_their_title_in_either_language(visitor, made, noun):
+def test_search_matches_title_in_either_language(visitor, made, noun):
     plain, both = made[noun]
     searches = {"": {plain, both}, "servers TEN": {plain}, "nine": {both}, "九条": {both}, "hans": set(), "nine servers": set(), "%": set(),
                 "\0": {plain, both}}
@@ -81,13 +81,13 @@ def test_ones_own_are_found_by_their_title_in_either_language(visitor, made, nou
 
 
 @pytest.mark.parametrize("noun", ["hunts", "experiments"])
-def test_a_list_offers_no_scenario_but_the_way_to_them(visitor, noun):
+def test_list_links_to_new_page_not_to_scenarios(visitor, noun):
     load_builtin()
     page = visitor.get(f"/{noun}/").content.decode()
     assert f'href="/{noun}/new/"' in page and "?scenario=" not in page
 
 
-def test_the_page_of_a_recording_names_the_scenarios_that_replay_it(visitor, scenario_of, recording_of):
+def test_recording_page_lists_scenarios_that_replay_it(visitor, scenario_of, recording_of):
     who = who_of(visitor)
     recording = recording_of(who)
     scenario_of(who, title="Without it")

@@ -1,4 +1,4 @@
-"""The tables of an experiment hold no formula, and its notebook reads the original values."""
+"""An experiment's CSV files escape formulas, and its notebook reads the original values."""
 
 import csv
 import io
@@ -30,11 +30,11 @@ def rows(response):
     return list(csv.DictReader(io.StringIO(response.content.decode())))
 
 
-def test_results_guard_the_values_of_an_axis(visitor, url):
+def test_results_escape_axis_values(visitor, url):
     assert [row["classes.0.name"] for row in rows(visitor.get(f"{url}results.csv"))] == ["'=1+1", "' @b", "'c"]
 
 
-def test_replications_guard_headers_and_cells_but_not_numbers(visitor, url, monkeypatch):
+def test_replications_escape_headers_and_cells_but_not_numbers(visitor, url, monkeypatch):
     monkeypatch.setattr(service, "replication_rows", lambda row: [[{"=a": "+b", "n": -1.5}]] * 2)
     assert rows(visitor.get(f"{url}replications.csv")) == [{"'=a": "'+b", "n": "-1.5"}] * 2
 

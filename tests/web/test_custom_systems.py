@@ -1,4 +1,4 @@
-"""The pages of a folder of one's own systems: each shows the files as they are, and what is wrong with them."""
+"""Pages for a folder of custom systems: each reflects the current files and reports their errors."""
 
 import os
 import subprocess
@@ -21,7 +21,7 @@ SCENARIO = {"format": "distviz-scenario/1", "system": "token_ring", "title": "Ri
 
 @pytest.fixture
 def own(tmp_path, settings):
-    """A folder with the token ring of the manual, which the settings name."""
+    """A folder with the manual's token ring, set as DISTVIZ_SYSTEMS."""
     settings.DISTVIZ_SYSTEMS = str(tmp_path)
     with opened(tmp_path) as systems:
         (tmp_path / "token_ring.py").write_text(RING)
@@ -30,13 +30,13 @@ def own(tmp_path, settings):
 
 @pytest.fixture
 def reader(own):
-    """Somebody who opens pages while the folder is in use."""
+    """A client that opens pages while the folder is in use."""
     client = Client()
     client.get("/recordings/")
     return client
 
 
-def test_the_home_page_offers_what_is_in_the_folder(reader, own):
+def test_home_page_lists_custom_systems(reader, own):
     text = reader.get("/").content.decode()
     assert "Custom systems" in text and str(own.path) in text and '>Token ring</button>' in text
     answer = reader.post("/scenarios/token-ring/")
@@ -44,13 +44,13 @@ def test_the_home_page_offers_what_is_in_the_folder(reader, own):
 
 
 @pytest.mark.proof
-def test_the_page_of_a_system_says_where_its_file_is(reader, own):
+def test_system_page_shows_its_file_path(reader, own):
     assert f"{own.path}/token_ring.py" in reader.get("/systems/token_ring/").content.decode()
     assert str(own.path) not in reader.get("/systems/raft/").content.decode()
 
 
 @pytest.mark.proof
-def test_a_mistake_is_on_the_next_page_with_its_line_and_goes_with_it(reader, own):
+def test_syntax_error_is_shown_with_its_line_until_fixed(reader, own):
     (own.path / "token_ring.py").write_text(RING.replace("def begin(self) -> None:", "def begin(self) -> None"))
     for page in ("/", "/runs/", "/systems/raft/", "/systems/token_ring/", "/scenarios/token-ring/"):
         answer = reader.get(page)
@@ -63,12 +63,12 @@ def test_a_mistake_is_on_the_next_page_with_its_line_and_goes_with_it(reader, ow
     assert "token_ring.py, line" not in reader.get("/").content.decode()
 
 
-def test_a_mistake_is_told_in_chinese(reader, own):
+def test_error_is_shown_in_chinese(reader, own):
     (own.path / "token_ring.py").write_text("while\n")
     assert "token_ring.py 第 1 行" in reader.get("/", headers={"accept-language": "zh-hans"}).content.decode()
 
 
-def test_what_somebodys_code_raises_for_a_page_is_told_with_its_line(reader, own):
+def test_exception_in_custom_code_is_reported_with_its_line(reader, own):
     picky = RING.replace("return {f", "if config.nodes == 7:\n        raise KeyError(config.nodes)\n    return {f")
     (own.path / "token_ring.py").write_text(picky)
     refused = reader.post("/api/runs/", {"document": SCENARIO | {"config": {"nodes": 7}}}, "application/json")
@@ -76,7 +76,7 @@ def test_what_somebodys_code_raises_for_a_page_is_told_with_its_line(reader, own
 
 
 @pytest.mark.proof
-def test_without_the_folder_pages_with_runs_of_its_systems_still_open(reader, own):
+def test_pages_still_open_after_custom_system_is_removed(reader, own):
     reader.get("/")
     run = service.create_run(SCENARIO, who_of(reader))
     service.create_hunt(SCENARIO, who_of(reader), seeds=1)
@@ -93,7 +93,7 @@ def test_without_the_folder_pages_with_runs_of_its_systems_still_open(reader, ow
 
 
 @pytest.mark.proof
-def test_scenarios_of_a_folder_go_with_its_files_and_leave_others_alone(reader, own):
+def test_removing_a_file_removes_only_its_scenarios(reader, own):
     reader.get("/")
     before = set(Scenario.objects.values_list("key", flat=True))
     own.remove("token_ring.py")
@@ -101,7 +101,7 @@ def test_scenarios_of_a_folder_go_with_its_files_and_leave_others_alone(reader, 
     assert before - set(Scenario.objects.values_list("key", flat=True)) == {"token-ring"}
 
 
-def test_a_deployment_reads_no_folder(tmp_path):
+def test_deployed_mode_ignores_folder(tmp_path):
     environment = os.environ | {"DISTVIZ_OPEN": "0", "DISTVIZ_SYSTEMS": str(tmp_path), "SECRET_KEY": "x" * 50}
     command = [sys.executable, "-c", "from distviz import settings; print(repr(settings.DISTVIZ_SYSTEMS))"]
     said = subprocess.run(command, capture_output=True, text=True, check=True, env=environment)

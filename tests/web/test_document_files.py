@@ -1,4 +1,4 @@
-"""A run's document is written and read in pieces, and is the same JSON as when it is handled whole."""
+"""Streaming export and import of a run's document give the same JSON as processing it in one piece."""
 
 import json
 import tracemalloc
@@ -19,7 +19,7 @@ from tests.web.conftest import store, who_of
 
 @pytest.fixture
 def read(tmp_path, monkeypatch):
-    """read(text) -> the document, with everything taken for long and cut into small chunks."""
+    """read(text) -> the document, with thresholds so low that everything counts as long and is split into small chunks."""
     monkeypatch.setattr(document_import, "LONG_BYTES", 8)
     monkeypatch.setattr(document_import, "CHUNK_BYTES", 5)
 
@@ -37,7 +37,7 @@ def replay(who, rows):
     return service.create_run(logs.scenario(log) | {"duration_s": 1, "warm_up_s": 0}, who)
 
 
-def test_the_pieces_are_the_document_and_import_as_the_same_recording(visitor, client_of, monkeypatch):
+def test_streamed_export_matches_document_and_round_trips(visitor, client_of, monkeypatch):
     monkeypatch.setattr(document_export, "NUMBERS_A_PIECE", 7)
     monkeypatch.setattr(document_export, "ROWS_A_PIECE", 3)
     monkeypatch.setattr(document_import, "LONG_BYTES", 64)
@@ -68,7 +68,7 @@ def test_a_long_recording_takes_little_more_memory_than_its_arrays(visitor, tmp_
 
 @pytest.mark.parametrize("indent", [None, 1])
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
-def test_any_spelling_is_read_as_json_reads_it(read, indent, encoding):
+def test_any_indent_and_encoding_is_parsed(read, indent, encoding):
     document = {"scenario": {"title": '{"arrival_ns": [1, 2, 3, 4, 5, 6]} ,"series":[{"a": 1}, {"a": 2}] 日志'},
                 "recordings": {"k": {"arrival_ns": list(range(50)), "demand_ns": None, "asked": [2**63] * 3, "endpoint": [1, -1, 1.5, 7]}}}
     assert read(json.dumps(document, indent=indent, ensure_ascii=False).encode(encoding)) == document

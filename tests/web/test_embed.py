@@ -1,4 +1,4 @@
-"""A run in a frame on somebody else's page: it may be framed, it changes nothing, and it asks for nobody."""
+"""A run embedded in a third-party page: framing is allowed, and the view is read-only and anonymous."""
 
 import re
 
@@ -15,12 +15,12 @@ NOBODY = "00000000-0000-4000-8000-000000000000"
 
 @pytest.fixture
 def shared(visitor, run_of):
-    """A Run that its maker, `visitor`, lets anyone with the link see."""
+    """An unlisted Run owned by `visitor`: anyone with the link can see it."""
     return run_of(who_of(visitor), 3, State.DONE, visibility="unlisted")
 
 
 def frameable(answer) -> bool:
-    """Whether any page may frame this answer."""
+    """Whether any page may frame this response."""
     return "X-Frame-Options" not in answer and "frame-ancestors" not in answer["Content-Security-Policy"]
 
 
@@ -34,7 +34,7 @@ def test_any_page_may_frame_a_shared_run_and_no_cookie_is_set(client, shared):
     assert data["read_only"] and data["t_ns"] == 4_210_000_000 and data["original"] == f"/runs/{shared.pk}/"
 
 
-def test_a_frame_knows_nobody_not_even_the_owner(visitor, shared):
+def test_embed_is_anonymous_even_for_the_owner(visitor, shared):
     data = data_of(visitor.get(f"/embed/runs/{shared.pk}/"))
     run, = data["runs"]
     assert not (run["mine"] or run["can_act"] or data["who"]["may_create"] or data["trial"])
@@ -49,7 +49,7 @@ def test_a_comparison_is_framed_with_all_its_lanes(client, visitor):
     assert frameable(answer) and [run["lane_title"] for run in data_of(answer)["runs"]] == ["a", "b"]
 
 
-def test_what_is_private_or_gone_is_told_inside_the_frame_in_one_sentence(visitor, run_of):
+def test_private_or_missing_run_shows_error_inside_the_frame(visitor, run_of):
     private = run_of(who_of(visitor), 3, State.DONE)
     for id in (private.pk, NOBODY):
         answer = visitor.get(f"/embed/runs/{id}/")

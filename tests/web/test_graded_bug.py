@@ -1,4 +1,4 @@
-"""The bug that a challenge asks for reaches a student by no route before they have solved it."""
+"""No route reveals a challenge's planted bug to a student before they have solved it."""
 
 import asyncio
 
@@ -44,7 +44,7 @@ def violating(challenge: Challenge, who: Who) -> Run:
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", GRADED)
-def test_no_route_singles_out_the_bug(visitor, key):
+def test_no_route_reveals_the_bug(visitor, key):
     """Pages list all bugs of a system, so the right one must appear exactly as often as some wrong one."""
     challenge, document = stored(key), challenges()[key]
     run = violating(challenge, who_of(visitor))
@@ -75,7 +75,7 @@ def test_branches_and_recomputed_runs_keep_the_secret_after_the_original_is_dele
     assert [bug_in(visitor, run["id"]) for run in (branch, anew)] == ["hidden"] * 2
 
 
-def test_a_challenge_of_the_students_own_does_not_extract_it(visitor):
+def test_students_own_challenge_cannot_reveal_bug(visitor):
     run = service.start_attempt(stored(), who_of(visitor))
     own = stored("commit-bug", **who_of(visitor).marks())
     assert "another challenge" in post(visitor, f"/api/challenges/{own.key}/judge/", {"run": str(run.pk), "answer": BUG}).json()["error"]
@@ -84,7 +84,7 @@ def test_a_challenge_of_the_students_own_does_not_extract_it(visitor):
     assert service.option_of(run, "faulty", "none") == "none"
 
 
-def test_the_author_and_staff_read_it_and_an_ordinary_run_shows_its_bug(visitor, boss, person, client_of):
+def test_bug_is_visible_to_author_and_staff_and_in_ordinary_runs(visitor, boss, person, client_of):
     author = person()
     run = service.start_attempt(stored(owner=author), who_of(visitor))
     service.set_visibility(run, "unlisted", who_of(visitor))
@@ -93,7 +93,7 @@ def test_the_author_and_staff_read_it_and_an_ordinary_run_shows_its_bug(visitor,
 
 
 @pytest.mark.proof
-def test_solving_reveals_it_to_the_student_and_the_teacher_but_not_to_a_classmate(visitor, person, client_of):
+def test_solving_reveals_bug_to_student_and_teacher_but_not_classmates(visitor, person, client_of):
     challenge, teacher, who = stored(), person(), who_of(visitor)
     assignment, run = service.create_assignment("Week 3", [challenge], Who(teacher)), violating(challenge, who)
     service.set_visibility(run, "unlisted", who)
@@ -108,12 +108,12 @@ def test_solving_reveals_it_to_the_student_and_the_teacher_but_not_to_a_classmat
 
 @pytest.mark.proof
 @pytest.mark.django_db(transaction=True)
-def test_the_websocket_hides_it(visitor):
+def test_websocket_hides_bug(visitor):
     run = service.start_attempt(stored(), who_of(visitor))
     assert asyncio.run(_watched(visitor, run))["run"]["config"]["faulty"] == "hidden"
 
 
-def test_a_run_that_violates_nothing_confirms_no_guess(visitor):
+def test_run_without_violation_confirms_no_guess(visitor):
     run = service.start_attempt(stored(), who_of(visitor))
     worker.execute(run.pk, "here")
     wrong = next(bug for bug in challenges()[KEY].facts.twins if bug != BUG)

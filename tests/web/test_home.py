@@ -1,4 +1,4 @@
-"""The home page: small, whole in both languages, and two clicks from everything that can be done with a scenario."""
+"""The home page is small, complete in both languages, and at most two clicks from anything that can be done with a scenario."""
 
 import re
 
@@ -22,7 +22,7 @@ def test_the_page_with_every_built_in_scenario_is_small(visitor, language):
     page = visitor.get("/", headers={"accept-language": language}).content.decode()
     assert len(page.encode()) < BYTES_AT_MOST
     assert [key for key in builtin() if f'formaction="/scenarios/{key}/"' not in page] == []
-    assert [one.scenario for one in home().featured if page.count(f'formaction="/scenarios/{one.scenario}/"') != 2] == []
+    assert [entry.scenario for entry in home().featured if page.count(f'formaction="/scenarios/{entry.scenario}/"') != 2] == []
 
 
 def test_more_scenarios_need_no_more_queries(visitor, scenario_of):
@@ -37,7 +37,7 @@ def test_more_scenarios_need_no_more_queries(visitor, scenario_of):
     assert asked() == few
 
 
-def test_ones_own_scenarios_come_first_and_those_of_others_are_told_apart(visitor, client_of, person, scenario_of):
+def test_own_scenarios_are_listed_before_shared_ones(visitor, client_of, person, scenario_of):
     ada = person("ada")
     scenario_of(who_of(visitor), title="Mine <b>")
     scenario_of(who_of(client_of(ada), ada), visibility="public", title="Theirs")
@@ -48,13 +48,13 @@ def test_ones_own_scenarios_come_first_and_those_of_others_are_told_apart(visito
 
 
 @pytest.mark.parametrize("title", ["2026", "true", "null", '"quoted"', "{x}", "{}", "[1]"])
-def test_a_title_that_looks_like_json_stays_as_it_was_written(visitor, scenario_of, title):
+def test_json_like_title_is_shown_verbatim(visitor, scenario_of, title):
     scenario_of(who_of(visitor), title=title, text=title)
     line, = visitor.get("/").context["home"]["own"][0]["lines"]
     assert (line.title, line.about) == (title, title)
 
 
-def test_a_scenario_whose_log_is_gone_asks_for_it(visitor, scenario_of, recording_of):
+def test_missing_recording_prompts_for_import(visitor, scenario_of, recording_of):
     who = who_of(visitor)
     recording = recording_of(who)
     config = {"arrivals": {"law": "recorded", "recording": recording.key}, "servers": [{"count": 4}]}
@@ -65,7 +65,7 @@ def test_a_scenario_whose_log_is_gone_asks_for_it(visitor, scenario_of, recordin
     assert "Replay: Import the recording" in page and f'formaction="/scenarios/{key}/"' not in page
 
 
-def test_the_search_is_given_all_that_a_scenario_tells_in_the_language_of_the_page(visitor):
+def test_search_gets_full_scenario_text_in_page_language(visitor):
     load_builtin()
     for language in ("en", "zh-hans"):
         texts = visitor.get("/texts/", headers={"accept-language": language}).json()
@@ -74,7 +74,7 @@ def test_the_search_is_given_all_that_a_scenario_tells_in_the_language_of_the_pa
         assert len(texts) == len(builtin())
 
 
-def test_old_links_to_a_part_of_the_page_still_lead_there(visitor, scenario_of):
+def test_legacy_anchors_still_exist(visitor, scenario_of):
     load_builtin()
     scenario_of(who_of(visitor))
     ids = re.findall(r'id="([\w-]+)"', visitor.get("/").content.decode())
@@ -90,7 +90,7 @@ def test_a_click_on_a_server_opens_the_comparison_at_that_moment(visitor):
     assert run.journal[0]["target"] == "server-4"
 
 
-def test_without_a_server_it_opens_from_the_beginning(visitor):
+def test_demo_without_server_opens_at_start(visitor):
     load_builtin()
     answer = visitor.post("/demonstration/")
     assert answer["Location"] == f"/compare/{Run.objects.first().comparison_id}/"
@@ -98,13 +98,13 @@ def test_without_a_server_it_opens_from_the_beginning(visitor):
 
 @pytest.mark.parametrize("wrong", [{"server": "server-99"}, {"server": "server-1", "at_ns": "-1"}, {"at_ns": "9" * 5000}, {"at_ns": "²"},
                                    {"server": "server-1", "at_ns": "9" * 19}])
-def test_a_slip_is_one_sentence(visitor, wrong):
+def test_invalid_input_gets_400(visitor, wrong):
     load_builtin()
     answer = visitor.post("/demonstration/", wrong)
     assert answer.status_code == 400 and answer.context["sentence"]
 
 
-def test_who_may_make_nothing_is_asked_to_sign_in(client, settings):
+def test_demo_requires_sign_in_when_deployed(client, settings):
     settings.DISTVIZ_OPEN = False
     assert client.post("/demonstration/", {"server": "server-4"})["Location"] == "/accounts/login/?next=/"
     assert client.get("/demonstration/").status_code == 405

@@ -1,4 +1,4 @@
-"""A Run or a Comparison as one HTML file: all is inside, it stays small, and a user's texts stay text."""
+"""A Run or Comparison exported as one HTML file: it is self-contained and small, and user text is escaped."""
 
 import json
 import re
@@ -26,7 +26,7 @@ TEXTS = {}
 
 @pytest.fixture(autouse=True)
 def texts_once(monkeypatch):
-    """Finding the translations that the modules use takes most of a file's time, and gives the same for the same modules."""
+    """Cache the lookup of the translations that the modules use: it dominates export time and is the same for the same modules."""
     find = html_file._texts
 
     def texts(modules: str) -> dict:
@@ -40,7 +40,7 @@ def texts_once(monkeypatch):
 
 @pytest.fixture
 def played(visitor, monkeypatch):
-    """played(document) -> a Run of it, computed."""
+    """played(document) -> a finished Run of it."""
     monkeypatch.setattr("simulator.runs.runs.worker.announce", lambda *what: None)
     monkeypatch.setattr("simulator.runs.scheduling.leased_work.announce", lambda *what: None)
 
@@ -55,19 +55,19 @@ def played(visitor, monkeypatch):
 
 
 def file_of(client, run, **more) -> str:
-    """The file, as it is downloaded."""
+    """The downloaded HTML file."""
     answer = client.get(f"/api/runs/{run.pk}/file.html", **more)
     assert answer.status_code == 200, answer.content
     return answer.content.decode()
 
 
 def content_of(page: str) -> dict:
-    """What the first script of the file unpacks."""
+    """The content that the file's first script decompresses."""
     return json.loads(zlib.decompress(b64decode(BLOCK.findall(page)[0])))
 
 
 def segments_of(page: str, lane: int = 0) -> list[dict]:
-    """The Segments in the block of a lane."""
+    """The Segments in a lane's block."""
     block, found = zlib.decompress(b64decode(BLOCK.findall(page)[1 + lane])), []
     while block:
         length = int.from_bytes(block[:4], "little")
@@ -77,7 +77,7 @@ def segments_of(page: str, lane: int = 0) -> list[dict]:
 
 
 @pytest.mark.proof
-def test_everything_is_inside_and_in_both_languages(visitor, played):
+def test_file_is_self_contained_and_bilingual(visitor, played):
     run = played(builtin()["paxos-bug"].document())
     page = file_of(visitor, run)
     content = content_of(page)
@@ -102,13 +102,13 @@ def test_every_action_of_a_run_is_explained(visitor, played):
     assert events and {str(event) for event in events} <= set(content_of(page)["languages"]["en"]["explanations"][0])
 
 
-def test_the_modules_ask_for_each_other_by_names_that_are_there(visitor, played):
+def test_bundled_module_imports_resolve(visitor, played):
     modules = content_of(file_of(visitor, played(builtin()["paxos-one-proposer"].document())))["modules"]
     asked = {name for text in modules.values() for name in re.findall(r'^(?:import|export)\b[^"\n]*from "([^"]+)";', text, re.MULTILINE)}
     assert len(asked) > 100 and asked <= set(modules)
 
 
-def test_the_styles_are_those_of_a_stage_without_a_class(visitor, run_of):
+def test_styles_match_stage_except_classroom_styles(visitor, run_of):
     page = visitor.get(f"/runs/{run_of(who_of(visitor), 1, State.DONE).pk}/").content.decode()
     linked = [re.sub(r"^/static/\w+/", "", href) for href in re.findall(r'<link rel="stylesheet" href="([^"]+)"', page)]
     colours = ["distviz/style/tokens.css", "distviz/style/tokens_dark.css"]
@@ -117,7 +117,7 @@ def test_the_styles_are_those_of_a_stage_without_a_class(visitor, run_of):
 
 
 @pytest.mark.proof
-def test_a_title_stays_text(visitor, run_of):
+def test_title_is_escaped(visitor, run_of):
     run = run_of(who_of(visitor), 3, State.DONE, title=END)
     page = file_of(visitor, run)
     assert "alert(1)</script>" not in page and "&lt;/script&gt;" in page
@@ -126,13 +126,13 @@ def test_a_title_stays_text(visitor, run_of):
     assert len(signs) == 1 and f"script-src 'nonce-{signs.pop()}' blob:;".replace("'", "&#x27;") in page
 
 
-def test_a_run_that_is_still_computed_gives_no_file(visitor, run_of):
+def test_unfinished_run_cannot_be_exported(visitor, run_of):
     answer = visitor.get(f"/api/runs/{run_of(who_of(visitor), 3, State.RUNNING).pk}/file.html")
     assert answer.status_code == 409 and answer.json() == {"error": "The file can be created after the run has finished.", "field": "run"}
 
 
 @pytest.mark.proof
-def test_of_a_long_run_a_part_is_left_out_and_that_is_told(visitor, played, monkeypatch):
+def test_long_run_is_downsampled_and_reports_stride(visitor, played, monkeypatch):
     run = played(builtin()["raft-first-election"].document())
     whole = service.bundle_of(run, 10**9)
     thinner = service.bundle_of(run, len(whole.block) - 1)
@@ -144,7 +144,7 @@ def test_of_a_long_run_a_part_is_left_out_and_that_is_told(visitor, played, monk
         assert told["kept"] == len(messages["id"]) == len(segment["tables"]["bodies"]) <= told["seen"]
 
 
-def test_a_run_that_is_far_too_long_is_refused_with_a_sentence(visitor, played, monkeypatch):
+def test_oversized_run_is_rejected_with_a_message(visitor, played, monkeypatch):
     monkeypatch.setattr(bundle, "LONGEST", 1000)
     monkeypatch.setattr(html_file, "BLOCKS_AT_MOST", 1000)
     answer = visitor.get(f"/api/runs/{played(builtin()['paxos-one-proposer'].document()).pk}/file.html")
@@ -165,7 +165,7 @@ def test_a_comparison_is_one_file_with_a_trace_for_each_lane(visitor, played):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("address", ["testserver", "localhost", "127.0.0.1:8000", "[::1]:8000"])
-def test_only_a_file_that_others_can_follow_leads_back(visitor, run_of, address, settings):
+def test_file_links_to_original_only_if_reachable(visitor, run_of, address, settings):
     settings.ALLOWED_HOSTS = ["*"]
     run = run_of(who_of(visitor), 2, State.DONE, visibility="unlisted")
     original = content_of(file_of(visitor, run, headers={"host": address}))["languages"]["en"]["page_data"]["original"]

@@ -1,4 +1,4 @@
-"""An experiment that is asked for again, because its answer was lost, is made once."""
+"""A request for an experiment that is retried after a lost response creates only one experiment."""
 
 import json
 
@@ -22,7 +22,7 @@ def queued(monkeypatch):
 
 
 def ask(client, key: str = "", **changes):
-    """The answer to a request for an experiment."""
+    """Request an experiment and return the response."""
     headers = {"Idempotency-Key": key} if key else {}
     return client.post("/api/experiments/", json.dumps(BODY | changes), content_type="application/json", headers=headers)
 
@@ -34,7 +34,7 @@ def test_the_same_key_and_body_give_the_same_experiment(visitor):
     assert Experiment.objects.count() == 1
 
 
-def test_another_key_or_none_makes_another_experiment(visitor, settings):
+def test_different_or_missing_key_creates_new_experiment(visitor, settings):
     assert len({ask(visitor, key).json()["id"] for key in ("a", "b")}) == 2
     Experiment.objects.update(state="done")
     assert len({ask(visitor).json()["id"] for _ in range(2)}) == 2
@@ -47,17 +47,17 @@ def test_the_same_key_with_another_body_is_refused(visitor):
     assert Experiment.objects.count() == 1
 
 
-def test_a_key_is_one_person_s_own(visitor, person, client_of):
+def test_keys_are_scoped_per_user(visitor, person, client_of):
     mine, theirs = ask(visitor, "a"), ask(client_of(person()), "a", seeds=3)
     assert theirs.status_code == 201 and mine.json()["id"] != theirs.json()["id"]
 
 
-def test_a_request_that_was_refused_may_be_corrected_under_its_key(visitor):
+def test_key_is_reusable_after_validation_error(visitor):
     assert ask(visitor, "a", seeds=1).status_code == 400
     assert ask(visitor, "a").status_code == 201
 
 
-def test_of_two_at_the_same_time_the_second_gets_what_the_first_made(visitor, monkeypatch):
+def test_concurrent_duplicate_gets_the_first_result(visitor, monkeypatch):
     made = ask(visitor, "a").json()["id"]
     earlier, looks = Attempt.earlier, []
 
@@ -69,5 +69,5 @@ def test_of_two_at_the_same_time_the_second_gets_what_the_first_made(visitor, mo
     assert ask(visitor, "a").json()["id"] == made and len(looks) == 2
 
 
-def test_a_key_may_not_be_endless(visitor):
+def test_overlong_key_is_rejected(visitor):
     assert ask(visitor, "k" * 256).status_code == 400

@@ -1,4 +1,4 @@
-"""Histories of transactions by REST."""
+"""Checking transactional histories over REST."""
 
 import json
 
@@ -13,7 +13,7 @@ from tests.web.test_judge import STALE, post
 pytestmark = pytest.mark.django_db
 
 
-def test_transactions_get_a_verdict_of_each_level_and_their_anomalies_in_words(visitor):
+def test_transactions_get_verdict_per_level_and_anomaly_descriptions(visitor):
     found, = post(visitor, {"history": SKEW}).json()["histories"]
     assert [(row["model"], row["verdict"]) for row in found["verdicts"]][:3] == [
         ("strict-serializable", "no"), ("serializable", "no"), ("snapshot-isolation", "yes")]
@@ -24,14 +24,14 @@ def test_transactions_get_a_verdict_of_each_level_and_their_anomalies_in_words(v
                                 "said": "T0 read null from x and did not see 1, which T1 wrote."}
 
 
-def test_operations_that_are_no_transactions_have_no_isolation_unless_it_is_asked_for(visitor):
+def test_non_transactional_history_is_checked_for_isolation_only_on_request(visitor):
     found, = post(visitor, {"history": STALE}).json()["histories"]
     assert found["isolation"] is None
     found, = post(visitor, {"history": STALE, "models": ["strict-serializable"]}).json()["histories"]
     assert [row["verdict"] for row in found["verdicts"]] == ["no"] and found["isolation"][0]["name"] == "G-single-item-realtime"
 
 
-def test_anomalies_are_told_in_the_language_of_the_asker(visitor):
+def test_anomaly_text_follows_accept_language(visitor):
     chinese = {"Accept-Language": "zh-hans"}
     answer = visitor.post("/api/judge/", json.dumps({"history": SKEW}), content_type="application/json", headers=chinese)
     skew, = answer.json()["histories"][0]["isolation"]
@@ -39,7 +39,7 @@ def test_anomalies_are_told_in_the_language_of_the_asker(visitor):
 
 
 @pytest.mark.proof
-def test_a_run_of_transactions_is_judged_by_isolation_level(visitor):
+def test_transactional_run_is_checked_by_isolation_level(visitor):
     replication = {"name": "transactions", "isolation": "snapshot", "workload": "on_call"}
     scenario = {"format": "distviz-scenario/1", "system": "replicated_store", "title": "Doctors", "duration_s": 2, "seed": 1,
                 "config": {"replication": replication, "replicas": 2, "keys": 2, "think_ms": 5}}

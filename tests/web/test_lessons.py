@@ -1,4 +1,4 @@
-"""Follow me, on the server: who may lead, who may follow, and what each hears, whatever happens to either of them or to Redis."""
+"""The server side of "Follow me": who may lead or follow, and which messages each receives, including when either side or Redis fails."""
 
 import asyncio
 import functools
@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.usefixtures("
 
 
 def class_of(*clients):
-    """A test in which each client has a socket: its function gets their Browsers."""
+    """A decorator that opens a socket for each client and runs the function with their Browsers."""
     def decorate(story):
         @functools.wraps(story)
         async def whole():
@@ -38,13 +38,13 @@ def class_of(*clients):
 
 
 async def followed(browser, lesson: str) -> dict:
-    """What a follower hears at once."""
+    """Follow a lesson and return the first message."""
     await browser.say(do="follow", lesson=lesson, tag="lesson")
     return await browser.hear()
 
 
 def emptied() -> bool:
-    """Whether Redis, just started, has forgotten everything; it first reads what it had."""
+    """Try to flush a newly started Redis. False while it is still loading its data."""
     announce._silent_until = 0.0
     with suppress(BusyLoadingError):
         return announce.connection().flushall()
@@ -52,7 +52,7 @@ def emptied() -> bool:
 
 
 async def until(browser, state: str) -> dict:
-    """The next news of the lesson in which it stands like that."""
+    """The next lesson update with this state."""
     while (told := await browser.hear_of("lesson"))["state"] != state:
         pass
     return told
@@ -70,7 +70,7 @@ def test_a_follower_sees_what_the_teacher_shows_and_each_change(visitor, client_
         assert (await follows.hear_of("lesson"))["shown"] == SHOWN | {"playing": False, "t_ns": 5e9}
 
 
-def test_who_joins_late_is_told_the_present_and_how_old_it_is(visitor, client_of):
+def test_late_joiner_gets_current_state_and_its_age(visitor, client_of):
     @class_of(visitor, client_of())
     async def story(leads, follows):
         teacher = Teacher(leads)
@@ -80,7 +80,7 @@ def test_who_joins_late_is_told_the_present_and_how_old_it_is(visitor, client_of
         assert told["shown"]["t_ns"] == 7e9 and 0 <= told["age_ms"] < 1000 * PATIENCE_S
 
 
-def test_a_clock_that_goes_as_it_was_said_to_is_no_news(visitor, client_of):
+def test_expected_clock_progress_is_not_broadcast(visitor, client_of):
     @class_of(visitor, client_of())
     async def story(leads, follows):
         teacher = Teacher(leads)
@@ -92,7 +92,7 @@ def test_a_clock_that_goes_as_it_was_said_to_is_no_news(visitor, client_of):
         assert (await follows.hear_of("lesson"))["shown"]["tab"] == "log"
 
 
-def test_a_code_may_be_typed_as_it_was_read_out(visitor, client_of):
+def test_code_ignores_case_and_separators(visitor, client_of):
     @class_of(visitor, client_of())
     async def story(leads, follows):
         lesson = (await Teacher(leads).show())["lesson"]
@@ -115,7 +115,7 @@ def test_only_the_teachers_own_session_leads(visitor, client_of):
         assert storage.find(teacher.lesson).shown["tab"] == "topology"
 
 
-def test_who_may_create_nothing_leads_nothing(client_of, settings, db):
+def test_leading_needs_sign_in_when_deployed(client_of, settings, db):
     settings.DISTVIZ_OPEN = False
 
     @class_of(client_of())
@@ -123,7 +123,7 @@ def test_who_may_create_nothing_leads_nothing(client_of, settings, db):
         assert "Sign in" in (await Teacher(leads).show())["error"]
 
 
-def test_the_teachers_reload_and_a_lost_connection_end_nothing(visitor, client_of):
+def test_lesson_survives_teacher_reload_and_disconnect(visitor, client_of):
     @class_of(visitor, client_of(), visitor)
     async def story(leads, follows, reloaded):
         teacher = Teacher(leads)
@@ -147,7 +147,7 @@ def test_one_window_leads_at_a_time(visitor):
         assert (await teacher.show())["field"] == "window"
 
 
-def test_a_follower_who_comes_back_is_where_the_teacher_is(visitor, client_of):
+def test_reconnected_follower_gets_current_state(visitor, client_of):
     @class_of(visitor, client_of(), client_of())
     async def story(leads, lost, back):
         teacher = Teacher(leads)
@@ -158,7 +158,7 @@ def test_a_follower_who_comes_back_is_where_the_teacher_is(visitor, client_of):
         assert (await followed(back, teacher.lesson))["shown"]["t_ns"] == 9e9
 
 
-def test_the_end_is_told_and_nothing_revives_the_lesson(visitor, client_of):
+def test_lesson_end_is_broadcast_and_final(visitor, client_of):
     @class_of(visitor, client_of())
     async def story(leads, follows):
         teacher = Teacher(leads)
@@ -172,7 +172,7 @@ def test_the_end_is_told_and_nothing_revives_the_lesson(visitor, client_of):
         assert (await followed(follows, teacher.lesson))["state"] == "over"
 
 
-def test_a_lesson_ends_by_itself_once_its_teacher_has_gone(visitor, client_of, monkeypatch):
+def test_lesson_expires_when_teacher_is_gone(visitor, client_of, monkeypatch):
     monkeypatch.setattr(storage, "TTL_MS", 300)
     monkeypatch.setattr(room, "POLL_S", 0.05)
     monkeypatch.setattr(room, "MISSING_GRACE_S", 0.1)
@@ -185,7 +185,7 @@ def test_a_lesson_ends_by_itself_once_its_teacher_has_gone(visitor, client_of, m
         await until(follows, "over")
 
 
-def test_a_redis_that_restarts_empty_is_told_everything_anew(visitor, client_of, valkey, monkeypatch):  # noqa: F811
+def test_lesson_recovers_after_redis_restarts_empty(visitor, client_of, valkey, monkeypatch):  # noqa: F811
     monkeypatch.setattr(room, "POLL_S", 0.05)
 
     @class_of(visitor, client_of())
@@ -201,10 +201,10 @@ def test_a_redis_that_restarts_empty_is_told_everything_anew(visitor, client_of,
         await asyncio.to_thread(wait_until, emptied)
         assert (await teacher.show(tab="log"))["is"] == "led"
         while (await until(follows, "led"))["shown"]["tab"] != "log":
-            pass  # what Redis still had on its disk may have been read before it was forgotten
+            pass  # the state that Redis had on disk may have been read before the flush
 
 
-def test_a_lesson_has_room_for_so_many(visitor, client_of, monkeypatch):
+def test_follower_limit_is_enforced(visitor, client_of, monkeypatch):
     monkeypatch.setattr(storage, "FOLLOWERS_AT_MOST", 1)
 
     @class_of(visitor, client_of(), client_of())
@@ -233,21 +233,21 @@ def test_a_class_of_forty_reads_each_change_once(visitor, client_of, monkeypatch
         assert (await teacher.show(tab="log"))["followers"] == 40
         for follower in follow:
             assert (await follower.hear_of("lesson"))["shown"]["tab"] == "log"
-        assert len(looks) <= 4  # the teacher's own, that of the news, and the usual look now and then
+        assert len(looks) <= 4  # the teacher's read, the read for the update, and periodic polls
 
 
 @pytest.mark.parametrize(("changed", "field"), [
     ({"runs": []}, "shown.runs"), ({"runs": ["x"]}, "shown.runs.0"), ({"t_ns": -1}, "shown.t_ns"), ({"speed": "fast"}, "shown.speed"),
     ({"selection": {"node": {"deep": 1}}}, "shown.selection"), ({"tab": 3}, "shown.tab"), ({"more": 1}, "shown.more"),
 ])
-def test_a_stage_that_makes_no_sense_is_refused_in_a_sentence(visitor, changed, field):
+def test_invalid_stage_state_is_rejected(visitor, changed, field):
     @class_of(visitor)
     async def story(leads):
         told = await Teacher(leads).show(**changed)
         assert told["is"] == "error" and told["field"].startswith(field), told
 
 
-def test_a_code_leads_to_the_stage_and_a_wrong_one_to_a_field(visitor, client_of):
+def test_valid_code_redirects_and_wrong_code_shows_form(visitor, client_of):
     lessons = []
 
     @class_of(visitor)
@@ -264,7 +264,7 @@ def test_a_code_leads_to_the_stage_and_a_wrong_one_to_a_field(visitor, client_of
     assert client.get("/follow/").status_code == 200
 
 
-def test_a_lesson_goes_through_all_web_servers(visitor, client_of):
+def test_lesson_works_across_web_servers(visitor, client_of):
     async def elsewhere(lesson, key):
         """What the teacher says through another server process: one with an event loop of its own, which shares no memory."""
         browser = Browser(opened(visitor))

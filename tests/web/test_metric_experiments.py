@@ -1,4 +1,4 @@
-"""Experiments of a system's own metrics in workers, over REST, on the page without its script, and in what can be taken away."""
+"""Experiments on system-specific metrics: in workers, over REST, on the page without JavaScript, and in exports."""
 
 import csv
 import io
@@ -29,7 +29,7 @@ OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served", re.
 
 @pytest.fixture
 def begun(visitor) -> str:
-    """The address of the visitor's Experiment, of which nothing is computed."""
+    """The URL of the visitor's Experiment, before any of it is computed."""
     made = post(visitor, "/api/experiments/", {"document": DOCUMENT, "axes": AXES, "seeds": 3})
     assert made.status_code == 201, made.json()
     return f"/api/experiments/{made.json()['id']}/"
@@ -37,13 +37,13 @@ def begun(visitor) -> str:
 
 @pytest.fixture
 def done(begun) -> str:
-    """The same, finished."""
+    """The same Experiment, finished."""
     finish(Experiment.objects.get().pk)
     return begun
 
 
 def rows_of(client, url: str) -> list[dict]:
-    """A CSV file."""
+    """The rows of a CSV file."""
     return list(csv.DictReader(io.StringIO(client.get(url).content.decode())))
 
 
@@ -61,7 +61,7 @@ def test_a_cell_is_the_mean_of_the_runs_of_its_seeds(visitor, done):
 
 
 @pytest.mark.proof
-def test_answers_have_the_shapes_that_the_schema_says(visitor, begun):
+def test_responses_match_schema(visitor, begun):
     key, cookies = Experiment.objects.get().pk, {name: cookie.value for name, cookie in visitor.cookies.items()}
     for _state in ("begun", "done"):
         for path, more in (("", {}), ("cells/{number}/", {"number": 2})):
@@ -70,7 +70,7 @@ def test_answers_have_the_shapes_that_the_schema_says(visitor, begun):
         finish(key)
 
 
-def test_a_cell_opens_as_a_run_where_its_promise_is_broken(visitor, done):
+def test_cell_opens_as_run_at_invariant_violation(visitor, done):
     cell = visitor.get(f"{done}cells/2/").json()
     made = post(visitor, f"{done}cells/2/run/", {}).json()
     run = Run.objects.get(pk=made["run"]["id"])
@@ -80,7 +80,7 @@ def test_a_cell_opens_as_a_run_where_its_promise_is_broken(visitor, done):
     assert "?t=" not in post(visitor, f"{done}cells/0/run/", {"seed": 2}).json()["url"]
 
 
-def test_tables_have_the_same_columns_before_the_first_seed_and_after_the_last(visitor, begun):
+def test_table_columns_are_the_same_before_and_after_completion(visitor, begun):
     def columns() -> list[list[str]]:
         return [list(columns_of(visitor.get(f"{begun}{name}.parquet").content)) for name in ("results", "replications")]
 
@@ -94,7 +94,7 @@ def test_tables_have_the_same_columns_before_the_first_seed_and_after_the_last(v
 
 
 @pytest.mark.proof
-def test_the_export_posted_again_gives_the_same_numbers(visitor, done):
+def test_resubmitted_export_reproduces_results(visitor, done):
     export = visitor.get(f"{done}results.json").json()
     again = post(visitor, "/api/experiments/", {"document": export["document"], **export["plan"]}).json()["id"]
     finish(again)
@@ -102,7 +102,7 @@ def test_the_export_posted_again_gives_the_same_numbers(visitor, done):
     assert rows_of(visitor, f"/api/experiments/{again}/results.csv") == rows_of(visitor, f"{done}results.csv")
 
 
-def test_the_report_and_the_page_tell_of_metrics_and_of_no_load(visitor, begun):
+def test_report_and_page_show_metrics_without_load_terms(visitor, begun):
     assert "Not finished yet" in visitor.get(f"{begun}report.html").content.decode()
     finish(Experiment.objects.get().pk)
     mean = visitor.get(begun).json()["cells"][0]["metrics"]["job_s"]["mean"]
@@ -113,7 +113,7 @@ def test_the_report_and_the_page_tell_of_metrics_and_of_no_load(visitor, begun):
     assert not OF_LOAD.search(re.sub("<[^>]*>", " ", report + page))
 
 
-def test_sizing_is_refused_with_a_sentence(visitor):
+def test_sizing_is_rejected_with_a_message(visitor):
     refused = post(visitor, "/api/experiments/", {"document": DOCUMENT, "kind": "sizing"})
     assert (refused.status_code, refused.json()["field"]) == (400, "kind") and "has no request load" in refused.json()["error"]
 
@@ -124,7 +124,7 @@ def test_too_many_events_are_refused(visitor):
     assert refused.status_code == 413 and "events" in refused.json()["error"]
 
 
-def test_the_lease_is_kept_during_a_replication_and_a_cancelled_one_stops(visitor, begun, monkeypatch):
+def test_replication_renews_lease_and_stops_when_cancelled(visitor, begun, monkeypatch):
     monkeypatch.setattr(leased_work, "HEARTBEAT_S", 0)
     experiment, record, kept = Experiment.objects.get(), metric_replication.record, []
 

@@ -1,4 +1,4 @@
-"""The access log as JSON, and metrics of several processes of which one has died."""
+"""The JSON access log, and multiprocess metrics after a process has died."""
 
 import io
 import json
@@ -30,7 +30,7 @@ def test_the_sockets_of_a_dead_process_are_not_counted(tmp_path, monkeypatch):
 
 
 @pytest.mark.proof
-def test_a_process_does_not_inherit_the_sockets_of_a_dead_one_with_its_id(tmp_path):
+def test_reused_pid_does_not_inherit_socket_count(tmp_path):
     program = """
 import os, django
 from prometheus_client.mmap_dict import MmapedDict, mmap_key
@@ -44,14 +44,14 @@ print(metrics._own().get_sample_value("distviz_sockets"))
     assert subprocess.check_output([sys.executable, "-c", program], cwd=ROOT, env=environment, text=True) == "0.0\n"
 
 
-def test_the_access_log_stays_plain_beside_a_plain_log(monkeypatch):
+def test_access_log_is_plain_without_json_logging(monkeypatch):
     monkeypatch.setattr(logging.getLogger(), "handlers", [logging.StreamHandler()])
     plain = AccessLogGenerator(io.StringIO())
     assert in_configured_format(plain) is plain and in_configured_format(None) is None
 
 
 @pytest.mark.proof
-def test_every_line_of_daphne_is_json(tmp_path):
+def test_every_daphne_log_line_is_json(tmp_path):
     port, log = free_port(), tmp_path / "log"
     environment = os.environ | {"DJANGO_SETTINGS_MODULE": "distviz.settings", "DISTVIZ_VAR": str(tmp_path), "DISTVIZ_OPEN": "1",
                                 "DISTVIZ_LOG_JSON": "1", "DATABASE_URL": ""}

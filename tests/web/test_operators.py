@@ -1,4 +1,4 @@
-"""What a load balancer, a probe and Prometheus are told, under any name of the machine; and nobody else."""
+"""Health checks and metrics for load balancers, probes and Prometheus: served under any host name, and not exposed to anyone else."""
 
 import json
 import threading
@@ -39,19 +39,19 @@ def health_of(*arguments, **options) -> tuple[int, dict]:
 
 @pytest.fixture(autouse=True)
 def _asked_anew(monkeypatch):
-    """No answer about workers is remembered."""
+    """Disable caching of worker status."""
     monkeypatch.setattr(workers, "CACHE_S", 0)
 
 
 @pytest.fixture
 def healthy():
-    """Operators whose parts all answer; each can be given another answer."""
+    """Operators whose probes all succeed; each probe can be replaced."""
     operators = Operators(_page)
     operators.parts = {name: health.Probe(lambda: True) for name in operators.parts}
     return operators
 
 
-def test_each_part_is_named_and_one_that_is_missing_makes_it_503(healthy):
+def test_healthz_lists_components_and_returns_503_if_one_is_down(healthy):
     assert health_of("/healthz", healthy) == (200, {"database": True, "broker": True, "worker": True})
 
     def away():
@@ -61,13 +61,13 @@ def test_each_part_is_named_and_one_that_is_missing_makes_it_503(healthy):
     assert health_of("/healthz", healthy) == (503, {"database": False, "broker": True, "worker": True})
 
 
-def test_a_balancer_in_front_of_web_servers_may_leave_the_workers_out(healthy):
+def test_healthz_can_exclude_workers(healthy):
     healthy.parts["worker"] = health.Probe(lambda: False)
     assert health_of("/healthz?part=database&part=broker", healthy) == (200, {"database": True, "broker": True})
     assert health_of("/healthz?part=disk", healthy)[0] == 400
 
 
-def test_the_real_parts_are_looked_at(transactional_db, valkey):  # noqa: F811
+def test_healthz_probes_real_services(transactional_db, valkey):  # noqa: F811
     assert health_of("/healthz") == (503, {"database": True, "broker": True, "worker": False})
     workers.heartbeat("one")
     assert health_of("/healthz")[0] == 200
@@ -75,7 +75,7 @@ def test_the_real_parts_are_looked_at(transactional_db, valkey):  # noqa: F811
     assert health_of("/healthz") == (503, {"database": True, "broker": False, "worker": False})
 
 
-def test_a_silent_part_is_waited_for_once_and_not_for_long(healthy, monkeypatch):
+def test_hung_probe_times_out_and_runs_only_once(healthy, monkeypatch):
     monkeypatch.setattr(health, "TIMEOUT_S", 0.05)
     speaks, asked_times = threading.Event(), []
 
@@ -96,7 +96,7 @@ def test_a_silent_part_is_waited_for_once_and_not_for_long(healthy, monkeypatch)
     assert len(asked_times) == 1
 
 
-def test_who_asks_again_within_a_second_costs_nothing(monkeypatch):
+def test_probe_result_is_cached(monkeypatch):
     looks, now = [], [100.0]
     monkeypatch.setattr(health.time, "monotonic", lambda: now[0])
     look = health.Probe(lambda: looks.append(1) or True)
@@ -110,7 +110,7 @@ def test_who_asks_again_within_a_second_costs_nothing(monkeypatch):
     assert answers() and len(looks) == 2
 
 
-def test_numbers_are_those_of_the_database_the_queue_and_the_workers(client_of, transactional_db, valkey):  # noqa: F811
+def test_metrics_reflect_database_queue_and_workers(client_of, transactional_db, valkey):  # noqa: F811
     runs = [service.create_run(DOCUMENT, who_of(client_of())) for _number in range(3)]
     Run.objects.filter(pk=runs[0].pk).update(state="done")
     workers.heartbeat("one")
@@ -130,7 +130,7 @@ def test_numbers_are_those_of_the_database_the_queue_and_the_workers(client_of, 
 
 @pytest.mark.parametrize(("token", "said", "status"), [
     ("", "Bearer ", 404), ("secret", "", 401), ("secret", "Bearer other", 401), ("secret", "Bearer secret", 200)])
-def test_a_deployed_server_tells_its_numbers_to_whoever_knows_the_token(token, said, status):
+def test_metrics_require_token_in_deployed_mode(token, said, status):
     operators = Operators(_page)
     operators.numbers = health.Probe(lambda: b"numbers")
     with override_settings(DISTVIZ_OPEN=False, DISTVIZ_METRICS_TOKEN=token):
@@ -138,6 +138,6 @@ def test_a_deployed_server_tells_its_numbers_to_whoever_knows_the_token(token, s
     assert (answered, body == b"numbers") == (status, status == 200)
 
 
-def test_nothing_but_reading_is_answered(healthy):
+def test_only_read_methods_are_allowed(healthy):
     assert asked("/healthz", healthy, "HEAD") == (200, b"")
     assert asked("/healthz", healthy, "POST")[0] == 405

@@ -1,4 +1,4 @@
-"""Whose pages may open the socket: the same as may send a form."""
+"""The WebSocket accepts the same origins as the CSRF check for forms."""
 
 import pytest
 from django.middleware.csrf import CsrfViewMiddleware
@@ -13,7 +13,7 @@ from simulator.web.socket.routing import welcome
     ("https://physics.uni.example", True), ("https://a.b.uni.example", True), ("http://physics.uni.example", False),
     ("https://eviluni.example", False), ("https://uni.example.evil.example", False),
 ])
-def test_an_origin_is_good_for_the_socket_where_it_is_good_for_a_form(settings, origin, good):
+def test_websocket_origin_check_matches_csrf_check(settings, origin, good):
     settings.ALLOWED_HOSTS = ["testserver"]
     settings.CSRF_TRUSTED_ORIGINS = ["https://lab.example", "https://*.uni.example"]
     assert welcome({b"host": b"testserver", b"origin": origin.encode()}) is good

@@ -1,4 +1,4 @@
-"""What people and the log are told where something outside distviz is wrong."""
+"""What users see and what is logged when something outside distviz fails."""
 
 import logging
 
@@ -15,7 +15,7 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def lines(settings):
-    """What the log holds, as it is written with the settings' filter."""
+    """The log lines, as written with the filter from the settings."""
     written = []
 
     class Lines(logging.Handler):
@@ -31,7 +31,7 @@ def lines(settings):
 
 @pytest.mark.parametrize("error", [OperationalError("connection refused\nIs the server running?"), InterfaceError("connection refused"),
                                    NoBroker("connection refused")])
-def test_a_page_says_that_a_service_is_away(monkeypatch, lines, error):
+def test_service_outage_returns_503_page(monkeypatch, lines, error):
     def away(*_):
         raise error
 
@@ -42,13 +42,13 @@ def test_a_page_says_that_a_service_is_away(monkeypatch, lines, error):
     assert lines == ["ERROR Service Unavailable: /recordings/: connection refused"]
 
 
-def test_a_mistake_of_ours_keeps_its_trace(monkeypatch, lines):
+def test_internal_error_logs_traceback(monkeypatch, lines):
     monkeypatch.setattr(pages.access, "visible", lambda *_: 1 / 0)
     assert Client(raise_request_exception=False).get("/recordings/").status_code == 500
     assert len(lines) == 1 and "Traceback" in lines[0]
 
 
-def test_a_probe_for_another_host_gets_400_and_one_line(settings, lines):
+def test_disallowed_host_gets_400_and_one_log_line(settings, lines):
     settings.ALLOWED_HOSTS = ["lab.example"]
     assert Client().get("/", headers={"host": "10.0.0.7"}).status_code == 400
     assert len(lines) == 1 and "\n" not in lines[0] and "10.0.0.7" in lines[0]

@@ -1,4 +1,4 @@
-"""Who owns work that is made without an account: one local user, or each browser. In neither case does it expire."""
+"""Ownership of work created without an account: one local user, or each browser. It does not expire in either case."""
 
 import asyncio
 from datetime import timedelta
@@ -91,7 +91,7 @@ def test_only_a_direct_request_from_this_machine_is_local(peer, headers, local):
 @pytest.mark.parametrize(("name", "value"), [
     ("DISTVIZ_SINGLE_USER", False), ("DISTVIZ_OPEN", False), ("DISTVIZ_BEHIND_PROXY", True), ("ALLOWED_HOSTS", ["127.0.0.1", "*"]),
     ("ALLOWED_HOSTS", ["127.0.0.1", "lab.example"]), ("CSRF_TRUSTED_ORIGINS", ["https://*.tunnel.example"])])
-def test_a_setting_that_admits_others_turns_single_user_mode_off(settings, name, value):
+def test_remote_access_setting_disables_single_user_mode(settings, name, value):
     run = start(browser())
     setattr(settings, name, value)
     assert browser().get(f"/api/runs/{run}/").status_code == 404
@@ -109,7 +109,7 @@ def test_visitors_through_a_proxy_and_the_local_user_do_not_see_each_other():
     assert listed(browser("local", via="proxy")) == set()
 
 
-def test_changing_the_mode_and_back_loses_and_hands_over_nothing(settings, person):
+def test_toggling_mode_neither_loses_nor_leaks_work(settings, person):
     owner, guest, administrator = browser(), browser(), browser()
     before = start(owner)
     settings.DISTVIZ_SINGLE_USER = False
@@ -123,7 +123,7 @@ def test_changing_the_mode_and_back_loses_and_hands_over_nothing(settings, perso
     assert listed(guest) == {theirs}
 
 
-def test_signing_in_and_out_keeps_local_work_and_leaves_the_account_its_own(person):
+def test_signing_in_and_out_keeps_local_and_account_work_separate(person):
     client = browser(OLD_KEY)
     local = {old_run(), start(client)}
     sign_in(client, person(is_staff=True, is_superuser=True))

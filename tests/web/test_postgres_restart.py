@@ -1,4 +1,4 @@
-"""The web server while PostgreSQL is away, and after it was started again."""
+"""The web server during a PostgreSQL outage and after the restart."""
 
 from urllib.error import HTTPError
 
@@ -13,14 +13,14 @@ PATHS = ("/", "/runs/", "/nowhere/", "/api/runs/")
 
 @pytest.fixture(scope="module")
 def own(tmp_path_factory, postgres):
-    """The product on that database."""
+    """A distviz stack that uses the PostgreSQL database."""
     stack = Stack(tmp_path_factory.mktemp("postgres"), DATABASE_URL=postgres.url).start()
     yield stack
     stack.stop()
 
 
 def status(visitor: Visitor, path: str) -> int:
-    """What the answer to somebody who looks at `path` begins with."""
+    """The HTTP status of a GET request for `path`."""
     try:
         visitor.get(path)
     except HTTPError as error:
@@ -30,7 +30,7 @@ def status(visitor: Visitor, path: str) -> int:
 
 
 @pytest.mark.proof
-def test_pages_say_that_the_database_is_away_and_all_is_well_once_it_is_back(own, postgres):
+def test_pages_return_503_during_database_outage_and_recover(own, postgres):
     person = Visitor(own).become_administrator()
     run = finished(person, person.post("/api/runs/", {"document": DOCUMENT}))
     export = f"/api/runs/{run['id']}/series.csv"

@@ -1,4 +1,4 @@
-"""A shared run gives away nothing but itself: no name of a recording, no owner, no private scenario, whichever way one looks at it."""
+"""No route of a shared run leaks a recording's name, the owner or a private scenario."""
 
 import asyncio
 import json
@@ -16,7 +16,7 @@ LOG, OWNER = "Payments of ACME", "maria.secret"
 
 @pytest.fixture
 def owner(person, client_of):
-    """The client of a user with a telling name."""
+    """The client of a user with a recognisable name."""
     user = person(OWNER)
     client = client_of(user)
     client.who = who_of(client, user)
@@ -25,7 +25,7 @@ def owner(person, client_of):
 
 @pytest.fixture
 def replaying(owner, recording_of):
-    """A Run and a Comparison that replay the owner's private recording, out of the scenario that came with it."""
+    """A Run and a Comparison that replay the owner's private recording, created from the recording's scenario."""
     recording = recording_of(owner.who)
     recording.name = LOG
     recording.save()
@@ -42,7 +42,7 @@ def replaying(owner, recording_of):
 
 
 def ways(run, comparison) -> list[str]:
-    """Every address under which a stranger finds something of them."""
+    """Every URL that exposes the run or the comparison to another user."""
     found = [f"/runs/{run.pk}/", f"/embed/runs/{run.pk}/", f"/compare/{comparison.pk}/", f"/embed/compare/{comparison.pk}/",
              f"/api/comparisons/{comparison.pk}/", f"/api/comparisons/{comparison.pk}/file.html"]
     rests = ("", "segments/", "summary/", "document.json", "series.csv", "requests.csv", "file.html")
@@ -50,17 +50,17 @@ def ways(run, comparison) -> list[str]:
 
 
 def secrets_in(text: str) -> list[str]:
-    """What is told of the owner, of the log and of the scenario."""
+    """The private names of the owner, the log and the scenario that appear in `text`."""
     return [word for word in (LOG, OWNER, "payments-of-acme") if word in text]
 
 
 def unpacked(answer) -> str:
-    """All that an answer holds; of a file also what is compressed in it."""
+    """The full body of a response, including the compressed content of an HTML export."""
     text = b"".join(answer.streaming_content).decode() if answer.streaming else answer.content.decode()
     return text + json.dumps(content_of(text)["languages"], ensure_ascii=False) if BLOCK.search(text) else text
 
 
-def test_sharing_asks_before_the_requests_of_a_private_recording_go_with_it(owner, replaying):
+def test_sharing_private_recording_needs_confirmation(owner, replaying):
     for kind, thing in zip(("runs", "comparisons"), replaying, strict=True):
         for answer in (owner.patch(f"/api/{kind}/{thing.pk}/", {"visibility": "unlisted"}, "application/json"),
                        owner.get(f"/api/{kind}/{thing.pk}/file.html")):
@@ -70,7 +70,7 @@ def test_sharing_asks_before_the_requests_of_a_private_recording_go_with_it(owne
 
 
 @pytest.mark.proof
-def test_a_stranger_learns_no_name_by_any_way(owner, client_of, replaying):
+def test_no_route_leaks_private_names(owner, client_of, replaying):
     run, comparison = replaying
     for thing in replaying:
         service.set_visibility(thing, "unlisted", owner.who, confirmed=True)
@@ -84,23 +84,24 @@ def test_a_stranger_learns_no_name_by_any_way(owner, client_of, replaying):
     assert LOG in owner.get(f"/api/runs/{run.pk}/document.json").content.decode()
 
 
-def test_a_branch_tells_its_maker_no_more_than_the_run_did(owner, visitor, replaying):
+def test_branch_of_shared_run_is_redacted(owner, visitor, replaying):
     run, _comparison = replaying
     service.set_visibility(run, "unlisted", owner.who, confirmed=True)
-    service.import_document(visitor.get(f"/api/runs/{run.pk}/document.json").json(), who_of(visitor))  # now the requests are there, too
+    # gives the visitor the recorded requests too
+    service.import_document(visitor.get(f"/api/runs/{run.pk}/document.json").json(), who_of(visitor))
     branch = service.branch(run, 0, {"kind": "crash", "target": "server-0"}, who_of(visitor))
     for url in (f"/runs/{branch.pk}/", f"/api/runs/{branch.pk}/", f"/api/runs/{branch.pk}/document.json"):
         assert secrets_in(unpacked(visitor.get(url))) == [], url
 
 
 @pytest.mark.proof
-def test_a_file_that_the_owner_hands_out_tells_no_more(owner, replaying):
+def test_owners_html_export_is_redacted(owner, replaying):
     answer = owner.get(f"/api/runs/{replaying[0].pk}/file.html?confirm=true")
     assert answer.status_code == 200 and secrets_in(unpacked(answer)) == []
     assert secrets_in(answer["Content-Disposition"].replace("-", " ")) == []
 
 
-def test_whoever_may_see_the_recording_reads_its_name(owner, client_of, replaying):
+def test_shared_recording_name_is_not_redacted(owner, client_of, replaying):
     run, _comparison = replaying
     service.set_visibility(run, "unlisted", owner.who, confirmed=True)
     Recording.objects.update(visibility="unlisted")
@@ -108,7 +109,7 @@ def test_whoever_may_see_the_recording_reads_its_name(owner, client_of, replayin
 
 
 @pytest.mark.django_db(transaction=True)
-def test_the_socket_tells_no_more_than_the_page(owner, client_of, replaying):
+def test_websocket_messages_are_redacted(owner, client_of, replaying):
     run, _comparison = replaying
     service.set_visibility(run, "unlisted", owner.who, confirmed=True)
     heard = asyncio.run(_watched(client_of(), run))

@@ -1,4 +1,4 @@
-"""Where old work is deleted, My runs says when, and a button or REST keeps a run."""
+"""With a retention period, My runs shows when a run will be deleted, and a button or a REST call keeps it."""
 
 import re
 
@@ -6,7 +6,7 @@ from simulator.runs.models import Run
 from tests.web.conftest import DOCUMENT
 
 
-def test_my_runs_says_what_goes_when_and_keeps_it(visitor, settings):
+def test_my_runs_shows_expiry_until_run_is_kept(visitor, settings):
     settings.DISTVIZ_KEEP_DAYS, settings.DISTVIZ_QUOTA_MB = 30, 500
     run = visitor.post("/api/runs/", {"document": DOCUMENT}, content_type="application/json").json()
     Run.objects.update(state="done", created="2026-03-01T12:00Z", trace_bytes=7 * 2**20)
@@ -18,13 +18,13 @@ def test_my_runs_says_what_goes_when_and_keeps_it(visitor, settings):
     assert "data-keep" not in visitor.get("/runs/").content.decode()
 
 
-def test_without_a_time_nothing_is_said(visitor):
+def test_no_notice_without_retention(visitor):
     visitor.post("/api/runs/", {"document": DOCUMENT}, content_type="application/json")
     page = visitor.get("/runs/").content.decode()
     assert "Every run and branch is saved." in page and "data-keep" not in page and " MB" not in page
 
 
-def test_a_change_must_ask_for_something(visitor):
+def test_empty_patch_is_rejected(visitor):
     run = visitor.post("/api/runs/", {"document": DOCUMENT}, content_type="application/json").json()
     answer = visitor.patch(f"/api/runs/{run['id']}/", {}, content_type="application/json")
     assert answer.status_code == 400 and answer.json()["field"] == "visibility"

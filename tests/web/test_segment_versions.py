@@ -1,4 +1,4 @@
-"""Programs that read Segments of version 1 go on as they did, beside the stage, which reads version 2."""
+"""Clients that read version 1 Segments keep working alongside the stage, which reads version 2."""
 
 import asyncio
 import zlib
@@ -22,7 +22,7 @@ DOCUMENT = {"format": "distviz-scenario/1", "system": "raft", "duration_s": 0.4,
 
 @pytest.fixture
 def run(visitor) -> Run:
-    """A Run of Raft whose last three Segments tell edits, made as a worker makes it."""
+    """A Raft Run whose last three Segments contain edits, stored as a worker stores them."""
     run = service.create_run(DOCUMENT, who_of(visitor))
     segments = list(play.prepare(parse(DOCUMENT)).segments())[-3:]
     for number, segment in enumerate(segments):
@@ -43,7 +43,7 @@ def is_as_released(payload: bytes) -> bool:
     return whole["v"] == 1 and all("value" in row for row in tables["changes"]) and not any("edits" in row for row in tables["disk"])
 
 
-def test_rest_gives_whole_values_unless_more_is_asked_for(visitor, run):
+def test_rest_defaults_to_version_1(visitor, run):
     for number, payload in enumerate(stored(run)):
         address = f"/api/runs/{run.pk}/segments/{number}/"
         assert is_as_released(visitor.get(address).content)
@@ -54,7 +54,7 @@ def test_rest_gives_whole_values_unless_more_is_asked_for(visitor, run):
         assert answer.status_code == 400 and answer.json()["field"] == "v"
 
 
-def test_sockets_of_both_kinds_get_what_they_read_of_one_run(visitor, run, monkeypatch):
+def test_each_socket_gets_its_requested_version(visitor, run, monkeypatch):
     reads, written = [], []
     read, write = service.segment_payload, service.written_out
     expected = stored(run)
@@ -85,7 +85,7 @@ def test_sockets_of_both_kinds_get_what_they_read_of_one_run(visitor, run, monke
 def test_a_large_segment_is_converted_for_a_socket_in_a_job(visitor, run, monkeypatch):
     expected = [codec.written_out(payload) for payload in stored(run)]
     monkeypatch.setattr(shared_state, "SMALL_SEGMENT", 100)
-    monkeypatch.setattr(codec, "WRITTEN_OUT_AT_MOST", 100)  # in this process it would be refused
+    monkeypatch.setattr(codec, "WRITTEN_OUT_AT_MOST", 100)  # conversion in this process would be rejected
     with web_jobs.serving(web_jobs.Client("test")):
         web_jobs.call(int)  # starts the process
 
@@ -99,7 +99,7 @@ def test_a_large_segment_is_converted_for_a_socket_in_a_job(visitor, run, monkey
         web_jobs.places.close()
 
 
-def test_a_segment_too_long_for_version_1_is_refused_in_a_sentence(visitor, run, monkeypatch):
+def test_segment_too_large_for_version_1_is_rejected(visitor, run, monkeypatch):
     monkeypatch.setattr(codec, "WRITTEN_OUT_AT_MOST", 100)
     answer = visitor.get(f"/api/runs/{run.pk}/segments/0/")
     assert answer.status_code == 413 and answer.json()["field"] == "v"

@@ -1,4 +1,5 @@
-"""Everything that can be shared treats a private recording and a private scenario alike: it asks first, and then hides their names."""
+"""Every shareable object treats private recordings and private scenarios alike: sharing needs confirmation, and their names are redacted.
+"""
 
 import io
 import json
@@ -37,7 +38,7 @@ def owner(visitor):
 
 @pytest.fixture
 def things(owner) -> list:
-    """Private objects of every kind, made from private scenarios. All but the hunt, which cannot, replay the private recording."""
+    """Private objects of every kind, created from private scenarios. All replay the private recording except the hunt, which cannot."""
     who, document = owner.who, owner.replay.document
     source = service.save_scenario(document, who, "hush-hush")
     classes = {"path": "classes", "values": [document["config"]["classes"], []]}
@@ -67,7 +68,7 @@ def test_every_owned_model_is_accounted_for():
 
 
 @pytest.mark.proof
-def test_sharing_any_kind_asks_first_and_then_hides_names(owner, things, client_of):
+def test_sharing_needs_confirmation_and_redacts_names(owner, things, client_of):
     assert {type(thing) for thing in things} == COLLECTIONS.keys()
     for thing in (thing for thing in things if not isinstance(thing, Hunt)):
         address, wanted = address_of(thing), {"visibility": "unlisted"}
@@ -81,7 +82,7 @@ def test_sharing_any_kind_asks_first_and_then_hides_names(owner, things, client_
 
 
 @pytest.mark.proof
-def test_no_route_shows_a_stranger_a_name_or_an_endpoint(owner, things, client_of):
+def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
     crash = {"kind": "crash", "target": "server-0"}
     worker.execute(things[1].pk, "here")
     things.append(service.branch(Run.objects.get(pk=things[1].pk), 10**9, crash, owner.who))
@@ -102,7 +103,7 @@ def test_no_route_shows_a_stranger_a_name_or_an_endpoint(owner, things, client_o
 
 
 @pytest.mark.proof
-def test_a_stranger_imports_the_same_results_under_aliases(owner, client_of):
+def test_redacted_export_reproduces_results_with_aliases(owner, client_of):
     run = service.create_run(owner.replay.document, owner.who, visibility="unlisted")
     worker.execute(run.pk, "here")
     stranger = client_of()
@@ -115,7 +116,7 @@ def test_a_stranger_imports_the_same_results_under_aliases(owner, client_of):
 
 
 @pytest.mark.proof
-def test_a_report_asks_first_and_names_nothing(owner, things):
+def test_report_needs_confirmation_and_is_redacted(owner, things):
     address = f"{address_of(things[3])}report.html"
     assert owner.get(address).json()["field"] == "confirm"
     status, text = read(owner, f"{address}?confirm=true")
@@ -129,7 +130,7 @@ def test_a_hunt_cannot_replay_a_recording(owner):
         service.create_hunt(document, owner.who, 2)
 
 
-def test_a_scenario_asks_when_it_is_created_shared_or_gains_a_recording(owner):
+def test_adding_recording_to_shared_scenario_needs_confirmation(owner):
     replay, plain = ({"document": document, "visibility": "public"} for document in (owner.replay.document, DOCUMENT))
     assert owner.post("/api/scenarios/", replay, "application/json").status_code == 409
     assert owner.post("/api/scenarios/?confirm=true", replay, "application/json").status_code == 201
@@ -151,7 +152,7 @@ def test_a_deleted_recording_is_redacted_in_every_generated_title(owner):
         assert service.redact(NAME + ending, run, Who()) == f"A private log{ending}"
 
 
-def test_whoever_uploaded_the_same_log_reads_their_own_endpoints(owner, person, client_of):
+def test_second_uploader_of_same_log_sees_endpoints(owner, person, client_of):
     user = person()
     other = client_of(user)
     service.store_recording(io.BytesIO(LOG.encode()), "access.log", None, "Mine", who_of(other, user))
@@ -159,7 +160,7 @@ def test_whoever_uploaded_the_same_log_reads_their_own_endpoints(owner, person, 
     assert secrets_in(read(other, address_of(run))[1]) == list(ENDPOINTS)
 
 
-def test_a_challenge_cannot_replay_a_recording_and_a_hand_in_asks_first(owner):
+def test_challenge_rejects_recording_and_submission_needs_confirmation(owner):
     document = challenges()["slow-server"].document()
     with pytest.raises(Mistake, match="cannot use a recording"):
         service.save_challenge(document | {"scenario": owner.replay.document}, owner.who)

@@ -1,4 +1,4 @@
-"""No exported cell is a formula, numbers stay numbers, and the guard can be undone."""
+"""No exported cell is a formula, numbers stay numbers, and the escaping is reversible."""
 
 import pytest
 from hypothesis import given, seed, settings
@@ -9,7 +9,7 @@ from simulator.web.spreadsheet import cell, plain, unguarded
 
 @pytest.mark.parametrize("text", ["=1+1", "+1", "-1-1", "@a", "\t1", "\r1", "\n=1", "  =1", "\u3000=1", "\ufeff=1", "＝1", "＋1", "－1",
                                   "＠a", "-", "-1e", "'=1"])
-def test_a_formula_is_guarded(text):
+def test_formula_is_escaped(text):
     assert cell(text) == f"'{text}"
 
 
@@ -21,5 +21,5 @@ def test_numbers_and_other_text_are_unchanged(value):
 @seed(31)
 @settings(max_examples=60, deadline=None, database=None)
 @given(st.text("'=-1 a\t＝", max_size=5))
-def test_the_guard_can_be_undone(text):
+def test_escaping_round_trips(text):
     assert unguarded(plain(text)) == text

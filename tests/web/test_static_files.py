@@ -1,4 +1,4 @@
-"""Static files are answered before Django is asked, exactly as Django would answer them."""
+"""Static files are served before the request reaches Django, with the same response that Django would give."""
 
 import pytest
 from asgiref.sync import async_to_sync
@@ -29,14 +29,14 @@ def _open_mode():
         yield
 
 
-def test_a_file_comes_with_the_headers_that_django_would_give(client):
+def test_static_response_matches_django(client):
     answer, same = asked(MAIN), client.get(MAIN)
     assert answer["status"] == same.status_code == 200 and answer["body"] == b"".join(same.streaming_content)
     kept = {name.lower(): value for name, value in same.headers.items()}
     assert answer["headers"].items() <= kept.items() and answer["headers"]["x-content-type-options"] == "nosniff"
 
 
-def test_a_browser_that_has_a_file_is_not_sent_it_again():
+def test_etag_range_and_method_handling():
     tag = asked(MAIN)["headers"]["etag"]
     again = asked(MAIN, if_none_match=tag)
     assert (again["status"], again["body"]) == (304, b"")
@@ -46,5 +46,5 @@ def test_a_browser_that_has_a_file_is_not_sent_it_again():
 
 @pytest.mark.parametrize("path", ["/", "/runs/", f"{settings.STATIC_URL}distviz/nothing.js", f"{settings.STATIC_URL}../settings.py",
                                   f"{settings.STATIC_URL}distviz/../../../manage.py", settings.STATIC_URL, f"{settings.STATIC_URL}distviz"])
-def test_all_else_is_asked_of_the_application(path):
+def test_other_paths_reach_the_application(path):
     assert asked(path)["body"] == b"a page"

@@ -1,4 +1,4 @@
-"""An upload over its sender's budget is refused by its declared length, before any of it is read."""
+"""An upload that exceeds the sender's budget is rejected based on its Content-Length, before the body is read."""
 
 import json
 
@@ -13,7 +13,7 @@ pytestmark = pytest.mark.django_db
 
 
 def answered(size: int, client=None, path: str = "/api/recordings/", language: str = "en", token: str = "") -> tuple[int, str]:
-    """(status, sentence) that a person gets who is about to send so many bytes; (200, "") where the application is asked."""
+    """The (status, error message) for an upload of `size` bytes; (200, "") if the request reaches the application."""
     said = []
 
     async def application(scope, receive, send):
@@ -34,7 +34,7 @@ def answered(size: int, client=None, path: str = "/api/recordings/", language: s
     return said[0]["status"], json.loads(said[1]["body"] or b'{"error": ""}')["error"]
 
 
-def test_a_member_may_send_twice_as_much_as_a_visitor(person, client_of, visitor):
+def test_member_upload_limit_exceeds_visitor_limit(person, client_of, visitor):
     size = BUDGETS["member"].upload_bytes
     member = client_of(person())
     assert answered(size, member) == (200, "")
@@ -42,16 +42,16 @@ def test_a_member_may_send_twice_as_much_as_a_visitor(person, client_of, visitor
     assert answered(size, visitor)[0] == answered(size)[0] == 413
 
 
-def test_the_refusal_is_in_the_sender_s_language(visitor):
+def test_error_message_is_localized(visitor):
     assert "file" in (told := answered(200_000_000, visitor, language="zh-hans")[1]) and "must" not in told
 
 
-def test_a_stranger_to_a_deployed_site_is_refused_whatever_it_is(settings):
+def test_anonymous_upload_is_rejected_on_deployed_site(settings):
     settings.DISTVIZ_OPEN = False
     assert answered(5_000_000)[0] == 403
 
 
-def test_a_script_with_a_token_may_send_what_its_owner_may(person, settings):
+def test_token_upload_needs_write_scope_and_has_owner_limit(person, settings):
     settings.DISTVIZ_OPEN = False
     tokens = {scope: Token.objects.create(person(), name="upload", scope=scope)[1] for scope in ("read", "write")}
     size = BUDGETS["member"].upload_bytes
@@ -59,9 +59,9 @@ def test_a_script_with_a_token_may_send_what_its_owner_may(person, settings):
     assert answered(size, token=tokens["read"])[0] == 403 and answered(size, token="distviz_nobody")[0] == 401
 
 
-def test_other_addresses_have_limits_of_their_own():
+def test_other_paths_skip_the_upload_budget():
     assert answered(200_000_000, path="/admin/") == (200, "")
 
 
-def test_an_upload_goes_on_where_the_sender_is_not_known_yet():
+def test_upload_from_unidentified_sender_passes_through():
     assert answered(5_000_000) == (200, "")

@@ -1,4 +1,4 @@
-"""What the web server needs while people upload as much as they may."""
+"""Memory use of the web server during maximum-size uploads."""
 
 import json
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -14,14 +14,14 @@ pytestmark = [pytest.mark.stack, pytest.mark.proof]
 UPLOADS = 10
 MOST_MB = 400
 NOISE = 60_000
-"""Letters in a line: the server gets the largest file there may be, and the reader has few requests in it."""
+"""Padding characters per line, so that the file has the maximum size but few requests for the importer to parse."""
 
 HEAD = b'--x\r\nContent-Disposition: form-data; name="file"; filename="%d.csv"\r\nContent-Type: text/csv\r\n\r\n'
 TAIL = b"\r\n--x--\r\n"
 
 
 def log(number: int):
-    """A multipart body as large as one may be, in pieces."""
+    """A multipart body of the maximum allowed size, in chunks."""
     left = BUDGETS["staff"].upload_bytes - 1000
     yield HEAD % number
     yield b"time,text\n"
@@ -34,7 +34,7 @@ def log(number: int):
     yield TAIL
 
 
-def test_ten_of_the_largest_uploads_beside_two_hundred_sockets_need_less_than_400_mb(stack):
+def test_ten_max_size_uploads_with_200_websockets_use_under_400_mb(stack):
     administrator = Visitor(stack).become_administrator()
     run = administrator.post("/api/runs/", {"document": sockets.DOCUMENT})
     administrator.send(f"/api/runs/{run['id']}/", b'{"visibility": "public"}', "application/json", method="PATCH")

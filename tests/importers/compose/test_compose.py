@@ -1,4 +1,4 @@
-"""Compose files as people write them, read as compose reads them."""
+"""Real-world Compose files are parsed as Docker Compose parses them."""
 
 import gzip
 import json
@@ -58,7 +58,7 @@ def said(found) -> dict:
 
 
 @pytest.mark.parametrize("name", ["hotel-reservation.yml", "opentelemetry-demo-shop.yaml", "social-network.yml", "voting-app.yml"])
-def test_samples_have_the_parts_and_links_that_they_name(name):
+def test_samples_have_expected_components_and_links(name):
     wanted = json.loads(shared("samples/readings.json"))[f"compose/{name}"]
     found = read(shared(f"samples/compose/{name}"))
     assert [part.name for part in found.components] == wanted["parts"]
@@ -66,7 +66,7 @@ def test_samples_have_the_parts_and_links_that_they_name(name):
     assert sorted(named) == sorted(wanted["links"])
 
 
-def test_a_sample_tells_kinds_sizes_and_profiles():
+def test_sample_kinds_sizes_and_profiles():
     parts = {part.name: part for part in read(shared("samples/compose/voting-app.yml")).components}
     assert [parts[name].kind for name in ("vote", "redis", "db")] == ["service", "cache", "store"]
     assert parts["seed"].profiles == ("seed",) and parts["vote"].profiles == ()
@@ -75,7 +75,7 @@ def test_a_sample_tells_kinds_sizes_and_profiles():
     assert demo["ad"].memory_bytes == 300 << 20 and demo["otel-collector"].monitoring and not demo["cart"].monitoring
 
 
-def test_parts_have_their_kind_and_size():
+def test_component_kinds_and_sizes():
     found = read(SHOP)
     assert {part.name: part.kind for part in found.components} == {
         "web": "service", "worker": "service", "stock": "service", "gateway": "proxy", "db": "store", "cache": "cache", "queue": "queue",
@@ -86,14 +86,14 @@ def test_parts_have_their_kind_and_size():
     assert [part.name for part in found.components if part.monitoring] == ["kafka-ui"] and found.remarks == ()
 
 
-def test_addresses_are_links_and_other_words_are_none():
+def test_links_come_from_addresses_not_other_values():
     assert said(read(SHOP)) == {
         ("web", "db"): ("depends_on", "environment"), ("web", "cache"): ("environment",),
         ("worker", "db"): ("depends_on", "environment"), ("worker", "cache"): ("environment",), ("worker", "queue"): ("environment",),
         ("worker", "stock"): ("environment", "command"), ("stock", "db"): ("links", "environment"), ("gateway", "web"): ("command",)}
 
 
-def test_an_image_of_ones_own_is_known_by_its_first_word():
+def test_custom_image_is_classified_by_its_first_word():
     parts = read("services: {a: {build: ., image: etl-kafka}, b: {build: ., image: shop/postgres-etl}, orders-db: {build: .}}").components
     assert [part.kind for part in parts] == ["service", "store", "store"]
 
@@ -101,7 +101,7 @@ def test_an_image_of_ones_own_is_known_by_its_first_word():
 @pytest.mark.parametrize(("image", "watching"), [
     ("jaegertracing/all-in-one:1.60", True), ("jaegertracing/example-hotrod", False), ("otel/opentelemetry-collector-contrib", True),
     ("oliver006/redis_exporter", True), ("dpage/pgadmin4", True), ("grafana/grafana", True), ("redis", False), ("shop/hotel", False)])
-def test_a_part_that_only_watches_is_told_apart(image, watching):
+def test_monitoring_components_are_detected(image, watching):
     assert read(f"services: {{a: {{image: '{image}'}}}}").components[0].monitoring is watching
 
 
@@ -110,13 +110,13 @@ def test_a_link_is_a_call_where_an_address_is_known():
     assert [(link.source, link.target, link.is_call) for link in found.links] == [("a", "b", False), ("b", "c", True)]
 
 
-def test_two_parts_with_a_network_of_their_own_are_linked():
+def test_two_components_alone_on_a_network_are_linked():
     networks = {"db": ["back"], "web": ["back", "front"], "proxy": ["front"], "other": ["all"], "more": ["all"], "most": ["all"]}
     text = json.dumps({"services": {name: {"build": ".", "networks": members} for name, members in networks.items()}})
     assert said(read(text)) == {("web", "db"): ("networks",), ("proxy", "web"): ("networks",)}
 
 
-def test_a_part_is_known_by_its_other_names():
+def test_component_aliases_are_resolved():
     found = read("""
 services:
   web: {image: web, environment: {A: "http://shop-db:1", B: "http://box:2", C: "http://store:3"}}
@@ -137,12 +137,12 @@ def test_variables_have_their_values_or_defaults(written, value):
     assert found.remarks == (("Undefined variables: NONE.",) if value == "${NONE}" else ())
 
 
-def test_later_documents_add_to_the_first():
+def test_later_yaml_documents_are_merged():
     found = read("services: {a: {image: a, environment: {X: 1}}}\n---\nservices: {a: {scale: 4, profiles: !reset null}, b: {image: b}}")
     assert [(part.name, part.image, part.instances) for part in found.components] == [("a", "a", 4), ("b", "b", 1)]
 
 
-def test_what_is_in_other_files_is_told():
+def test_external_files_are_reported():
     found = read("include: [more.yml]\nservices: {a: {image: a, extends: {file: base.yml, service: a}}}")
     assert found.remarks == ("The file includes other files that were not uploaded: more.yml.",
                              "a extends a service in base.yml, which was not uploaded.")
@@ -153,11 +153,11 @@ def test_what_is_in_other_files_is_told():
     lambda text: f"```yaml\n{text}```\n".encode(), lambda text: text.replace(": ", ":\xa0").encode(),
     lambda text: text.replace("\n", "\r\n").encode(),
     lambda text: text.replace("services:", "version: '2.4'\nservices:").encode()])
-def test_however_a_file_is_saved_it_holds_the_same(saved):
+def test_encoding_and_formatting_do_not_matter(saved):
     assert read(saved(SHOP)) == read(SHOP)
 
 
-def test_the_first_compose_files_had_nothing_around_their_services():
+def test_version_1_format_has_top_level_services():
     found = read("web: {build: ., links: [db]}\ndb: {image: mysql}")
     assert said(found) == {("web", "db"): ("links",)}
 
@@ -179,7 +179,7 @@ def test_the_first_compose_files_had_nothing_around_their_services():
     ("x0: &x0 [a]\n" + "".join(f"x{n}: &x{n} [{', '.join([f'*x{n - 1}'] * 9)}]\n" for n in range(1, 9)) + "services: {a: {image: *x8}}",
      "exceeds 500,000 values"),
 ], ids=lambda value: value[:40])
-def test_what_cannot_be_read_is_refused_in_a_sentence(text, message):
+def test_unreadable_file_is_rejected_with_a_message(text, message):
     with pytest.raises(Mistake, match=message):
         read(text)
 
@@ -190,12 +190,12 @@ def test_what_cannot_be_read_is_refused_in_a_sentence(text, message):
     ("shop/web:redis", "service"), ("prometheuscommunity/postgres-exporter", "service"),
     ("mcr.microsoft.com/mssql/server:2022-latest", "store"), ("docker.io/bitnami/kafka", "queue"),
     ("haproxytech/haproxy-alpine:2.9", "proxy")])
-def test_an_image_tells_its_kind(image, kind):
+def test_kind_is_inferred_from_image(image, kind):
     assert kind_of(image) == kind
 
 
 @pytest.mark.proof
-def test_a_value_that_should_not_be_there_is_passed_over_or_refused():
+def test_unexpected_value_is_ignored_or_rejected():
     read_at_all = 0
     for document in mutated(yaml.safe_load(SHOP)["services"], odd=(None, True, "x", [[1]], {"a": {}}, "1e999")):
         try:

@@ -40,7 +40,7 @@ def test_each_sample_becomes_a_scenario_that_runs(name):
     assert operations["ok"] > 50 and operations["fail"] == 0
 
 
-def test_parts_have_the_size_that_the_file_gives_them():
+def test_component_sizes_come_from_the_file():
     found = parts(SHOP)
     assert set(found) == {"clients", "web", "stock", "gateway", "db", "cache", "queue", "queue_reader"}
     assert {name: (found[name]["instances"], found[name]["cores"], found[name].get("speed", 1)) for name in ("web", "stock", "db")} == {
@@ -49,7 +49,7 @@ def test_parts_have_the_size_that_the_file_gives_them():
     assert (found["cache"]["kind"], found["cache"]["target"], asked(found["web"])) == ("cache", "db", ["cache"])
 
 
-def test_a_queue_hands_on_to_those_who_sound_like_it():
+def test_queue_consumers_are_inferred_from_names():
     found = parts("""
 services:
   web: {build: ., environment: {BROKER: "amqp://jobs:5672", DB_URL: "postgres://db/x"}}
@@ -64,13 +64,13 @@ services:
     assert [ask["part"] for ask in found["clients"]["asks"]] == ["web"]
 
 
-def test_parts_that_wait_for_each_other_are_parted_and_that_is_told():
+def test_call_cycle_is_broken_and_reported():
     document = scenario("services: {a: {image: a, environment: ['B_URL=http://b']}, b: {image: b, environment: ['A_URL=http://a']}}")
     assert "b → a" in document["text"]["en"] and "b → a" in document["text"]["zh-hans"]
     assert numbers(document)["operations"]["ok"] > 50
 
 
-def test_a_store_that_is_twice_as_slow_is_felt_by_those_who_ask_it():
+def test_slow_database_affects_only_its_callers():
     document = scenario("services: {web: {image: a, links: [db]}, page: {image: b}, db: {image: mysql}}")
     read = {"read": {"law": "exponential", "mean_ms": 20}}
     slow = [part | (read if part["name"] == "db" else {}) for part in document["config"]["parts"]]
@@ -83,6 +83,6 @@ def test_a_store_that_is_twice_as_slow_is_felt_by_those_who_ask_it():
     ("services: {db: {image: postgres}}", "defines no service that can handle"),
     ("services: {" + ", ".join(f"s{at}: {{image: a}}" for at in range(120)) + "}",
      "defines 120 services, but a diagram is limited to 99 components")])
-def test_what_cannot_be_drawn_is_refused_in_a_sentence(text, message):
+def test_file_without_valid_diagram_is_rejected(text, message):
     with pytest.raises(Mistake, match=message):
         scenario(text)

@@ -1,1 +1,1 @@
-"""Reading logs of requests."""
+"""Importing request logs."""

@@ -24,7 +24,7 @@ def read(text: str | bytes, mapping: Mapping[str, Any] | None = None, limits: Li
 
 
 def shared(name: str) -> bytes:
-    """A file of the shared folder; skips where this machine has none."""
+    """The contents of a file in the shared folder. Skips the test if the file is missing."""
     file = SHARED / name
     if not file.exists():
         pytest.skip(f"the sample {name} is not on this machine")

@@ -1,4 +1,4 @@
-"""What a file leaves open is asked, and an answer need only say that."""
+"""An ambiguous file raises a question, and the mapping only needs to answer that question."""
 
 from datetime import UTC, datetime
 from io import BytesIO
@@ -17,14 +17,14 @@ def told(text: str, mapping=None) -> logs.Recording:
 
 
 @pytest.mark.parametrize(("order", "month"), [("dmy", 3), ("mdy", 4)])
-def test_which_of_day_and_month_comes_first_is_asked(order, month):
+def test_ambiguous_date_order_needs_a_mapping(order, month):
     with pytest.raises(Mistake, match="does the day or the month come first") as asked:
         told(DAYS)
     found = told(DAYS, {asked.value.field.removeprefix("mapping."): order})
     assert (found.rows, datetime.fromtimestamp(found.offset_ns / 1e9, UTC).month) == (30, month)
 
 
-def test_work_that_would_last_longer_than_the_log_is_asked_for():
+def test_durations_longer_than_the_log_need_a_unit():
     with pytest.raises(Mistake, match="longer than the time span of the log") as asked:
         told(LONG)
     assert told(LONG, {asked.value.field.removeprefix("mapping."): 1e-6}).duration_ns[0] == 40_000_000
@@ -36,7 +36,7 @@ def test_a_status_is_neither_a_time_nor_a_duration(role):
         told(LONG, {role: "status"})
 
 
-def test_an_answer_leaves_the_rest_as_it_was_proposed():
+def test_partial_mapping_keeps_other_detected_fields():
     before = told(DAYS, {"time_unit": "dmy"}).reading.mapping
     after = told(DAYS, {"time_unit": "dmy", "time_is": "end"}).reading.mapping
     assert after == before | {"time_is": "end"}
@@ -45,7 +45,7 @@ def test_an_answer_leaves_the_rest_as_it_was_proposed():
 @pytest.mark.parametrize(("header", "values", "seconds"), [
     ("Zeit;Dauer (ms)", ("12,5", "1.250"), (0.0125, 1.25)), ("start;tiempo (s)", ("0,25", "1,5"), (0.25, 1.5)),
     ("start;took_ms", ("250", "1.250"), (0.25, 1.25)), ("start;took_s", ("1.250", "2.500"), (1.25, 2.5))])
-def test_numbers_of_spreadsheets_are_what_they_say(header, values, seconds):
+def test_spreadsheet_number_formats_are_parsed(header, values, seconds):
     rows = [f"2026-12-14 09:30:{second:02d};{values[second % 2]}\n" for second in range(60)]
     found = told(f"{header}\n{''.join(rows)}")
     assert (found.duration_ns[:2] / 1e9).tolist() == list(seconds)
@@ -61,12 +61,12 @@ def test_a_w3c_file_needs_a_time_but_no_date(fields, said):
             told(text)
 
 
-def test_a_date_among_plain_seconds_is_refused_alone():
+def test_date_among_plain_seconds_rejects_only_its_row():
     rows = [*(f"{second},0.02" for second in range(30)), "2026-12-14 09:30:05,0.02"]
     found = told("t,duration_s\n" + "\n".join(rows) + "\n")
     assert (found.rows, found.refused_total, found.refused[0][0]) == (30, 1, 32)
 
 
-def test_methods_count_as_one_however_they_are_spelled():
+def test_http_methods_are_normalised():
     rows = [f"{second},0.02,{method},/a" for second, method in enumerate(["GET", "get", "Get "] * 10)]
     assert list(told("t,duration_s,method,path\n" + "\n".join(rows) + "\n").endpoints) == ["GET /a"]

@@ -124,12 +124,12 @@ def test_a_cell_of_resampled_days_says_whether_requests_are_unfinished(limit_s):
 
 
 @pytest.mark.parametrize(("missed", "too_short"), [(0, False), (1, False), (0, True)])
-def test_every_verdict_of_a_served_load_counts_the_requests_in_flight(missed, too_short):
+def test_every_served_verdict_reports_in_flight_requests(missed, too_short):
     assert "Still in flight at the end: 1,234." in service.judge(True, 10_000, missed, too_short=too_short, unfinished=1234).sentence
 
 
 @pytest.mark.proof
-def test_a_replay_of_functions_outlasts_its_longest_call():
+def test_serverless_replay_outlasts_its_longest_call():
     calls = logs.Recording("calls", np.array([0, S]), demand_ns=np.array([S, 3000 * S]))
     assert parse(functions_scenario(calls)).duration_s > 3001
     operations = play.simulate(parse(functions_scenario(calls)), inputs={calls.key: calls})["operations"]

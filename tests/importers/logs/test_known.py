@@ -1,4 +1,4 @@
-"""The same requests, as every program writes them, are read as the same requests."""
+"""The same requests are parsed identically from every known log format."""
 
 from collections import Counter
 
@@ -18,12 +18,12 @@ def kind(request) -> Written:
     return KINDS[request.param]
 
 
-def test_every_format_is_called_by_its_name(kind):
+def test_every_format_is_detected(kind):
     found = read(kind.text(asked(1)))
     assert (found.reading.format, len(found.start_ns), found.reading.refused_total) == (kind.key, 60, 0)
 
 
-def test_arrivals_are_starts_whatever_the_log_writes(kind):
+def test_arrivals_are_start_times_in_every_format(kind):
     found, requests = read(kind.text(asked(2))), asked(2)
     moments = [request.end if kind.by_end and kind.unit_ms is None else request.start for request in requests]
     began = (found.start_ns + found.offset_ns) / MS + (0 if found.offset_ns > BEGIN_MS else BEGIN_MS)
@@ -31,7 +31,7 @@ def test_arrivals_are_starts_whatever_the_log_writes(kind):
     assert bool(found.reading.tick_ns) == (kind.tick_ms > 1)
 
 
-def test_durations_have_their_unit(kind):
+def test_duration_unit_is_detected(kind):
     found = read(kind.text(asked(3)))
     if kind.unit_ms is None:
         assert (found.duration_ns, found.reading.duration_is) == (None, "none")
@@ -41,7 +41,7 @@ def test_durations_have_their_unit(kind):
         assert (found.upstream_ns <= found.duration_ns).all()
 
 
-def test_states_and_endpoints_are_those_that_were_asked_for(kind):
+def test_statuses_and_endpoints_match_the_requests(kind):
     found, requests = read(kind.text(asked(4))), asked(4)
     if found.status is not None:
         assert Counter(found.status.tolist()) == Counter(request.status for request in requests)
@@ -51,7 +51,7 @@ def test_states_and_endpoints_are_those_that_were_asked_for(kind):
         assert len(np.unique(found.key)) == len({request.path for request in requests})
 
 
-def test_a_reading_can_be_repeated_by_its_mapping(kind):
+def test_detected_mapping_reproduces_the_import(kind):
     found = read(kind.text(asked(5)))
     again = read(kind.text(asked(5)), found.reading.mapping)
     assert again.reading.mapping == found.reading.mapping

@@ -1,4 +1,4 @@
-"""Long logs are worked on in parts: nothing that is found depends on them, and little memory is needed beside the columns."""
+"""Long logs are processed in chunks: results do not depend on the chunk size, and little memory is needed beyond the columns."""
 
 import tracemalloc
 
@@ -19,7 +19,7 @@ def small_parts(monkeypatch):
     monkeypatch.setattr(demand, "SHUFFLE_BATCH", 70)
 
 
-def test_a_log_says_the_same_whatever_its_parts(monkeypatch):
+def test_result_is_independent_of_chunk_size(monkeypatch):
     log = read(KINDS["NGINX with both times"].text(asked(1, 900)), {"format": "nginx", "pattern": (
         '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" $request_time')})
     whole = logs.reading.recorded(log, "whole", servers=9)
@@ -32,7 +32,7 @@ def test_a_log_says_the_same_whatever_its_parts(monkeypatch):
 @pytest.mark.parametrize("times", [
     np.arange(400) // 3 + np.random.default_rng(1).integers(0, 20, 400), np.arange(400)[::-1] // 2, np.tile(np.arange(200), 2),
     np.arange(400)], ids=["nearly in order", "backwards", "two logs, one after the other", "in order"])
-def test_rows_are_put_in_order_and_equal_ones_keep_theirs(small_parts, times):
+def test_row_sort_is_stable(small_parts, times):
     rows = Columns()
     rows.add({"time": times.astype(np.int64), "row": np.arange(400, dtype=np.int16)})
     rows.end()
@@ -41,7 +41,7 @@ def test_rows_are_put_in_order_and_equal_ones_keep_theirs(small_parts, times):
     assert rows["time"].tolist() == sorted(times.tolist())
 
 
-def test_equal_keys_have_equal_numbers_from_zero(small_parts):
+def test_keys_are_numbered_densely_from_zero(small_parts):
     keys = np.random.default_rng(2).integers(0, 2**62, 90)[np.random.default_rng(3).integers(0, 90, 400)]
     assert numbered(keys).tolist() == np.unique(keys, return_inverse=True)[1].tolist()
 
@@ -50,7 +50,7 @@ def test_equal_keys_have_equal_numbers_from_zero(small_parts):
     (lambda rows: rows.sort("time"), 2), (lambda rows: numbered(rows["key"]), 5),
     (lambda rows: in_flight(np.sort(rows["time"]), rows["took"]), 21),
     (lambda rows: demand.shuffle(rows["work"], rows["kind"]), 10)], ids=["order", "keys", "crowding", "work"])
-def test_each_step_needs_few_bytes_a_request_beside_the_columns(monkeypatch, work, bytes_each):
+def test_each_step_has_bounded_extra_memory_per_request(monkeypatch, work, bytes_each):
     monkeypatch.setattr(columns, "_STEP", 4000)
     monkeypatch.setattr(demand, "SHUFFLE_BATCH", 4000)
     count, chance = 400_000, np.random.default_rng(4)

@@ -1,4 +1,4 @@
-"""Logs as they were found: real exports, and files that once were read wrongly. They lie beside the project, not in it."""
+"""Sample logs: real exports and regression cases. The files are stored next to the repository, not in it."""
 
 import json
 from datetime import datetime
@@ -27,13 +27,13 @@ SIXTY = ["ingress-nginx.log", "traefik-clf.log", "nginx-rt-urt.log", "nginx-main
 
 
 def mean_ms(found: Requests) -> float:
-    """Of the durations that are there."""
+    """The mean of the durations that are present."""
     assert found.duration_ns is not None
     return float(found.duration_ns[found.duration_ns >= 0].mean()) / 1e6
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_samples_are_read_as_their_programs_mean_them(name):
+def test_samples_match_expected_values(name):
     wanted = json.loads(shared("samples/readings.json"))[f"logs/{name}"]
     found = read(shared(f"samples/logs/{name}"))
     assert (found.reading.format, len(found.start_ns)) == (SAMPLES[name], wanted["requests"])
@@ -51,7 +51,7 @@ def test_samples_are_read_as_their_programs_mean_them(name):
 
 
 @pytest.mark.parametrize("name", SIXTY)
-def test_sixty_requests_are_the_same_from_every_log(name):
+def test_same_sixty_requests_from_every_format(name):
     found = read(shared(f"cases/{name}"))
     assert len(found.start_ns) == 60 and mean_ms(found) == pytest.approx(141.2)
     assert found.start_ns[-1] / 1e9 == pytest.approx(6.93, abs=1)
@@ -66,13 +66,13 @@ def test_odd_logs_are_read(name, span_s, mean):
     assert mean_ms(found) == pytest.approx(mean, rel=1e-5)
 
 
-def test_offsets_without_a_unit_are_said_to_be_a_guess():
+def test_offsets_without_unit_produce_a_warning():
     found = read(shared("cases/offsets-in-ms.jsonl"))
     assert found.start_ns[-1] == 84_128_000_000
     assert any("84.1 s" in warning and "23.4 h" in warning for warning in found.reading.warnings)
 
 
-def test_sums_of_many_requests_are_refused():
+def test_aggregated_logs_are_rejected():
     with pytest.raises(Mistake, match="contains aggregates rather than individual requests"):
         read(shared("cases/locust-history.csv"))
 
@@ -82,6 +82,6 @@ def test_a_coarse_clock_gives_nearly_the_same_arrivals_as_a_fine_one():
     assert (fine.reading.tick_ns, coarse.reading.tick_ns) == (0, 1_000_000_000)
     apart = np.abs((fine.start_ns + fine.offset_ns) - (coarse.start_ns + coarse.offset_ns)) / 1e9
     assert apart.max() < 1 and apart.mean() < 0.1
-    for width in (0.1, 0.01):  # as many requests in a stretch of time, and as uneven
+    for width in (0.1, 0.01):  # the counts per interval are equally bursty
         counts = [np.bincount((found.start_ns / 1e9 / width).astype(int)) for found in (fine, coarse)]
         assert counts[1].var() / counts[1].mean() == pytest.approx(counts[0].var() / counts[0].mean(), rel=0.15)

@@ -1,4 +1,4 @@
-"""How much work requests were: known from the log, or estimated from how long they took."""
+"""Service times of requests: taken from the log, or estimated from response times."""
 
 import random
 
@@ -10,19 +10,19 @@ from tests.importers.logs.played import MS, played
 
 
 def dealt(truth, seed=1):
-    """A twin that is no queue: the same durations, whoever else is under way."""
+    """A negative control: the same durations, shuffled so that they do not depend on concurrent requests as they would in a queue."""
     return np.random.default_rng(seed).permutation(truth.duration) // MS * MS
 
 
 def off(found, truth) -> float:
-    """The mean work over the true one."""
+    """The ratio of the estimated mean service time to the true one."""
     return float(found.demand_ns.mean() / truth.work.mean())
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("strategy", "servers", "load"), [
     ("power_of_two", 15, 0.66), ("round_robin", 15, 0.66), ("random", 40, 0.85), ("least_connections", 40, 0.85)])
-def test_todays_servers_tell_work_from_waiting(strategy, servers, load):
+def test_service_time_is_fitted_from_server_count(strategy, servers, load):
     truth = played(strategy, servers, load, seed=5)
     found = work_of(truth.log(), servers)
     assert off(found, truth) == pytest.approx(1, abs=0.05)
@@ -30,14 +30,14 @@ def test_todays_servers_tell_work_from_waiting(strategy, servers, load):
     assert found.calibration.replay_mean == pytest.approx(truth.duration.mean(), rel=0.02)
 
 
-def test_work_is_found_where_nobody_knows_the_servers():
+def test_service_time_estimate_without_server_count():
     truth = played("power_of_two", 15, 0.66, seed=3, count=12_000)
     found = work_of(truth.log())
     assert (found.source, found.calibration.given) == ("quiet", False)
     assert off(found, truth) == pytest.approx(1, abs=0.1) and truth.duration.mean() > 1.4 * truth.work.mean()
 
 
-def test_what_hardly_waits_is_replayed_as_it_was():
+def test_lightly_loaded_log_uses_response_times():
     truth = played("least_connections", 40, 0.3, seed=1)
     found = work_of(truth.log())
     assert (found.source, found.calibration) == ("response", None)
@@ -45,20 +45,20 @@ def test_what_hardly_waits_is_replayed_as_it_was():
 
 
 @pytest.mark.proof
-def test_a_log_that_does_not_behave_like_servers_is_not_trusted():
+def test_calibration_is_untrusted_for_shuffled_durations():
     truth = played("power_of_two", 15, 0.8, seed=2)
     assert work_of(truth.log(), 15).calibration.trusted
     assert not work_of(truth.log(duration_ns=dealt(truth)), 15).calibration.trusted
 
 
 @pytest.mark.parametrize("column", ["demand_ns", "upstream_ns"])
-def test_what_the_log_says_of_the_work_comes_first(column):
+def test_logged_service_time_takes_precedence(column):
     truth = played("power_of_two", 15, 0.66, seed=4, count=3000)
     found = work_of(truth.log(**{column: truth.work}))
     assert (found.source, off(found, truth)) == (column.removesuffix("_ns").replace("demand", "column"), 1)
 
 
-def test_time_behind_a_proxy_that_holds_waiting_is_told_apart_by_todays_servers():
+def test_server_count_removes_queueing_from_upstream_time():
     truth = played("power_of_two", 15, 0.8, seed=6)
     log = truth.log(upstream_ns=truth.duration)
     assert work_of(log).source == "upstream"
@@ -66,7 +66,7 @@ def test_time_behind_a_proxy_that_holds_waiting_is_told_apart_by_todays_servers(
 
 
 @pytest.mark.proof
-def test_each_endpoint_has_its_own_work():
+def test_service_time_is_per_endpoint():
     truth = played("power_of_two", 15, 0.66, seed=7, count=12_000)
     slow = truth.work > np.median(truth.work)
     found = work_of(truth.log(endpoint=slow.astype(np.int32), endpoints=["GET /quick", "GET /slow"]), 15)
@@ -74,15 +74,15 @@ def test_each_endpoint_has_its_own_work():
         assert found.demand_ns[kind].mean() == pytest.approx(truth.work[kind].mean(), rel=0.25)
 
 
-def test_few_requests_are_taken_as_they_are():
+def test_short_log_is_not_calibrated():
     truth = played("power_of_two", 15, 0.66, seed=8, count=100)
     assert work_of(truth.log()).source == "few"
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize("first", range(1, 1001, 25))
-def test_a_thousand_logs_of_servers_are_trusted_and_their_twins_are_not(first):
-    """The log does not name the strategy, so the mean work is only within a factor of 1.5: these seeds give 0.75 to 1.33."""
+def test_thousand_simulated_logs_are_trusted_unless_shuffled(first):
+    """The log does not name the strategy, so the mean service time is only within a factor of 1.5: these seeds give 0.75 to 1.33."""
     for seed in range(first, first + 25):
         draw = random.Random(seed)
         servers, strategy = draw.choice((4, 8, 15, 30)), draw.choice(("power_of_two", "round_robin", "least_connections"))

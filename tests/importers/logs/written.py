@@ -1,4 +1,4 @@
-"""The same requests as every program writes them: what is read has to be what was asked."""
+"""Writes the same requests in every log format, so that parsed requests can be compared with the originals."""
 
 import json
 from collections.abc import Callable, Sequence
@@ -14,7 +14,7 @@ ID = "0f1e2d3c-0000-4000-8000-000000000000"
 
 @dataclass(frozen=True)
 class Asked:
-    """A request: when it began and how long it took, in ms."""
+    """A request. Start time and duration are in ms."""
 
     start: int
     took: int
@@ -24,12 +24,12 @@ class Asked:
 
     @property
     def end(self) -> int:
-        """When it was answered, in ms."""
+        """The completion time, in ms."""
         return self.start + self.took
 
 
 def asked(seed: int, count: int = 60) -> list[Asked]:
-    """Requests of a few seconds."""
+    """Random requests that span a few seconds."""
     chance = Random(seed)
     starts = sorted(BEGIN_MS + chance.randrange(7000) for _request in range(count))
     return [Asked(start, int(chance.expovariate(1 / 120)) + 1, chance.choice((200, 200, 304, 404, 502)),
@@ -38,9 +38,9 @@ def asked(seed: int, count: int = 60) -> list[Asked]:
 
 @dataclass(frozen=True)
 class Written:
-    """How a program writes: a line for each request, those that ended first coming first where `by_end`.
+    """A log format: one line per request, in order of completion if `by_end`.
 
-    key: what the format is called. tick_ms: of its clock. unit_ms: of its durations, None where it has none.
+    key: the format's name. tick_ms: the clock resolution. unit_ms: the unit of durations, None if the format has none.
     """
 
     key: str
@@ -59,17 +59,17 @@ class Written:
 
 
 def at(ms: int, form: str) -> str:
-    """A moment as strftime writes it, {ms} being the milliseconds."""
+    """Format a timestamp with strftime. {ms} stands for the milliseconds."""
     return datetime.fromtimestamp(ms // 1000, UTC).strftime(form).replace("{ms}", f"{ms % 1000:03d}")
 
 
 def clf(ms: int) -> str:
-    """As access logs write it."""
+    """A timestamp in the common log format."""
     return at(ms, "[%d/%b/%Y:%H:%M:%S +0000]")
 
 
 def iso(ms: int) -> str:
-    """With milliseconds."""
+    """An ISO 8601 timestamp with milliseconds."""
     return at(ms, "%Y-%m-%dT%H:%M:%S.{ms}Z")
 
 
@@ -84,7 +84,7 @@ def combined(ms: int, request: Asked) -> str:
 
 
 def s(ms: float) -> str:
-    """ms as seconds with three digits behind the point."""
+    """Milliseconds as seconds with three decimal places."""
     return f"{ms / 1000:.3f}"
 
 
@@ -140,7 +140,7 @@ def gin(request: Asked) -> str:
 
 
 def har(request: Asked) -> str:
-    """An entry of a browser's HAR file, with a part of what it holds."""
+    """An entry of a browser's HAR file, with a subset of its fields."""
     return json.dumps({
         "pageref": "page_1", "startedDateTime": iso(request.start), "time": request.took,
         "request": {"method": request.method, "url": f"https://shop.example{request.path}",
@@ -150,31 +150,31 @@ def har(request: Asked) -> str:
 
 
 def hit(source: dict[str, object]) -> str:
-    """What Elasticsearch and OpenSearch find."""
+    """An Elasticsearch or OpenSearch search hit."""
     return json.dumps({"_index": "logs-2026.12", "_id": "x7Yq", "_score": 1.0, "_source": source})
 
 
 def k6_csv(request: Asked) -> str:
-    """Three of the nine rows that a request has."""
+    """Three of the nine rows that k6 writes per request."""
     rest = f",,,,true,,{request.method},https://shop.example{request.path},HTTP/1.1,default,,{request.status},,tls1.3,https://shop.example{request.path},"
     metrics = (("http_reqs", 1), ("http_req_duration", request.took), ("http_req_waiting", request.took - 1))
     return "\n".join(f"{name},{request.end // 1000},{value:.6f}{rest}" for name, value in metrics)
 
 
 def k6_json(request: Asked) -> str:
-    """Two of its points."""
+    """Two of the data points that k6 writes per request."""
     tags = {"method": request.method, "name": request.path, "status": str(request.status), "url": f"https://shop.example{request.path}"}
     return "\n".join(json.dumps({"metric": name, "type": "Point", "data": {"time": iso(request.end), "value": value, "tags": tags}})
                      for name, value in (("http_reqs", 1), ("http_req_duration", request.took)))
 
 
 def named(**fields: Callable[[Asked], object]) -> Callable[[Asked], str]:
-    """A JSON object a line."""
+    """One JSON object per line."""
     return lambda request: json.dumps({name.replace("__", "."): value(request) for name, value in fields.items()})
 
 
 def row(*cells: Callable[[Asked], object], mark: str = ",") -> Callable[[Asked], str]:
-    """Values between marks."""
+    """Values separated by the delimiter `mark`."""
     return lambda request: mark.join(str(cell(request)) for cell in cells)
 
 
@@ -311,4 +311,4 @@ KINDS: dict[str, Written] = {
                                                       method=lambda request: request.method,
         path=lambda request: request.path, status=lambda request: request.status, duration=lambda request: f"{request.took}ms")),
 }
-"""By the names that people give them."""
+"""The log formats, keyed by their common names."""

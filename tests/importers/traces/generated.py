@@ -11,7 +11,7 @@ SERVICES = ["shop", "cart", "payment", "stock", "mail"]
 
 @st.composite
 def requests(draw, named_apart: bool = True) -> Piece:
-    """A request: each service works, calls others in sequence or side by side, over a network, and works again."""
+    """A request: each service does some work, calls others over a network, sequentially or in parallel, and does more work."""
     names, left = count(), [8]
 
     def name(service: str) -> str:
@@ -34,7 +34,7 @@ def requests(draw, named_apart: bool = True) -> Piece:
 
     def call(service: str, start: int) -> Piece:
         there, network = draw(st.sampled_from([candidate for candidate in SERVICES if candidate != service])), draw(st.integers(1, 400))
-        if draw(st.integers(0, 4)) == 0:  # on a thread of its own, with work before and after
+        if draw(st.integers(0, 4)) == 0:  # on a separate thread, with work before and after
             inner = call(service, start + 1 + work())
             return Piece(service, name(service), start, inner.end + 1 + work(), "internal", False, [inner])
         served = server(there, start + network)

@@ -1,4 +1,4 @@
-"""Documents with one value that should not be there: what a stranger's file may hold."""
+"""Documents with one unexpected value, as an untrusted file may contain."""
 
 import copy
 from collections.abc import Iterator

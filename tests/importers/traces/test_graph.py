@@ -1,4 +1,4 @@
-"""What a graph of calls says, in small cases that can be reckoned by hand."""
+"""Call graphs, in small cases that can be computed by hand."""
 
 import json
 
@@ -14,7 +14,7 @@ US = 1000
 
 
 def asked(service: str, name: str, start: int, end: int, *inner: Piece, network: int = 10) -> Piece:
-    """A call as both sides write it down; start and end are those of the client."""
+    """The client and server spans of a call. Start and end are those of the client."""
     server = Piece(service, name, start + network, end - network, "server", children=[*inner])
     return Piece("shop", name, start, end, "client", children=[server])
 
@@ -27,14 +27,14 @@ def steps(*roots: Piece, of=("shop", "GET /orders"), **how):
     return graph(*roots, **how).endpoints[of].steps
 
 
-def test_work_is_what_is_left_between_calls():
+def test_work_is_the_time_between_calls():
     found = steps(shop(asked("stock", "look", 100, 300), asked("payment", "pay", 350, 950)))
     assert plain(found) == (
         ("work", (100 * US,)), ("call", "stock", "look", 1, 1, 1, (20 * US,)), ("work", (50 * US,)),
         ("call", "payment", "pay", 1, 1, 1, (20 * US,)), ("work", (50 * US,)))
 
 
-def test_a_call_that_is_not_always_made_has_its_share_and_its_place():
+def test_optional_call_has_its_probability_and_position():
     hits = [shop(asked("cache", "get", 100, 200)) for _turn in range(3)]
     miss = shop(asked("cache", "get", 100, 200), asked("stock", "look", 300, 900))
     work, cache, between, stock, after = steps(*hits, miss)
@@ -49,17 +49,17 @@ def test_calls_in_a_loop_are_one_step():
     assert (call.times, call.concurrency) == (7, 1)
 
 
-def test_calls_of_one_endpoint_side_by_side_are_one_step_too():
+def test_parallel_calls_to_one_endpoint_are_one_step():
     call = steps(shop(*[asked("stock", "look", 100 + at, 700 + at) for at in range(5)]))[1]
     assert (call.times, call.concurrency) == (5, 5)
 
 
-def test_a_call_that_only_the_server_wrote_down_is_one_like_the_others():
+def test_server_span_without_client_span_counts_as_a_call():
     call = steps(shop(asked("stock", "look", 100, 700), Piece("stock", "look", 100, 700, "server")))[1]
     assert (call.times, call.concurrency, call.network_ns.tolist()) == (2, 2, [20 * US])
 
 
-def test_branches_keep_what_comes_one_after_another():
+def test_parallel_branches_keep_sequential_calls():
     root = shop(asked("cart", "list", 100, 300), asked("stock", "look", 300, 800), asked("mail", "send", 100, 700))
     before, together, after = steps(root)
     assert isinstance(together, Parallel)
@@ -73,20 +73,20 @@ def test_a_branch_that_begins_later_waits():
     assert isinstance(wait, Wait) and wait.mean_ns == 200 * US and (cart.service, mail.service) == ("cart", "mail")
 
 
-def test_work_on_threads_side_by_side_counts_for_each():
+def test_parallel_threads_each_count_their_work():
     threads = [Piece("shop", name, 100, 900) for name in ("render", "compress")]
     before, together, after = steps(shop(*threads))
     assert [[step.mean_ns for step in branch] for branch in together.branches] == [[800 * US], [800 * US]]
     assert before.mean_ns + after.mean_ns == 200 * US
 
 
-def test_threads_of_one_name_share_their_work():
+def test_same_name_threads_are_one_step():
     before, render, after = steps(shop(*[Piece("shop", "render", 100, 900) for _thread in range(4)]))
     assert (render.mean_ns, render.concurrency) == (3200 * US, 4)
     assert before.mean_ns + after.mean_ns == 200 * US
 
 
-def test_what_nobody_waits_for_is_no_part_of_the_answer():
+def test_async_calls_do_not_add_to_response_time():
     late = Piece("shop", "clean up", 900, 5000, children=[asked("stock", "drop", 1000, 2000)])
     message = Piece("shop", "publish", 200, 250, "producer", children=[Piece("mail", "receive", 230, 240, "consumer")])
     found = graph(shop(message, late))
@@ -97,7 +97,7 @@ def test_what_nobody_waits_for_is_no_part_of_the_answer():
     assert [step.service for step in found.endpoints["shop", "clean up"].steps if isinstance(step, Call)] == ["stock"]
 
 
-def test_a_span_that_follows_from_another_keeps_it_waiting_for_nothing():
+def test_follows_from_span_is_asynchronous():
     document = json.loads(jaeger(numbered(shop(Piece("mail", "send", 200, 700)))))
     assert [call.service for call in steps_of(document)] == ["mail"]
     document["data"][0]["spans"][1]["references"][0]["refType"] = "FOLLOWS_FROM"
@@ -110,14 +110,14 @@ def steps_of(document) -> list[Call]:
     return list(calls_in(found.steps))
 
 
-def test_a_server_that_goes_on_after_its_client_gave_up_keeps_nobody_waiting():
+def test_server_work_after_client_timeout_does_not_block_caller():
     client = Piece("shop", "look", 100, 300, "client", children=[Piece("stock", "look", 110, 900, "server")])
     found = graph(shop(client))
     assert sum(step.mean_ns for step in found.endpoints["shop", "GET /orders"].steps if isinstance(step, Work)) == 800 * US
     assert found.endpoints["stock", "look"].latency_ns.tolist() == [790 * US]
 
 
-def test_a_clock_that_is_off_changes_nothing():
+def test_clock_skew_does_not_change_graph():
     straight, crooked = (shop(asked("stock", "look", 100, 900, Piece("stock", "sort", 300, 500))) for _turn in range(2))
     server = crooked.children[0].children[0]
     for piece in (server, *server.children):
@@ -125,13 +125,13 @@ def test_a_clock_that_is_off_changes_nothing():
     assert told(graph(crooked)) == told(graph(straight))
 
 
-def test_a_server_that_seems_to_answer_too_late_is_called_all_the_same():
+def test_server_span_skewed_past_its_client_is_still_a_call():
     root = shop(asked("stock", "look", 100, 900))
     root.children[0].children[0].start, root.children[0].children[0].end = 1500, 2100
     assert plain(steps(root))[1] == ("call", "stock", "look", 1, 1, 1, (200 * US,))
 
 
-def test_ids_in_names_are_folded():
+def test_ids_in_names_are_masked():
     found = graph(*[shop(name=f"GET /orders/{number}") for number in (7, 123, 99)])
     assert list(found.endpoints) == [("shop", "GET /orders/{id}")] and found.endpoints["shop", "GET /orders/{id}"].requests == 3
 
@@ -141,11 +141,11 @@ def test_ids_in_names_are_folded():
     ("get user-20150901", "", "get user-{id}"), ("order 8812", "", "order {id}"), ("C#Handler.Run", "", "C#Handler.Run"),
     ("GET http://shop:80/a/77?b=1", "", "GET /a/{id}"), ("job 550e8400-e29b-41d4-a716-446655440000", "", "job {id}"),
     ("oteldemo.CartService/GetCart", "", "oteldemo.CartService/GetCart"), ("S3.PutObject", "", "S3.PutObject"), ("\n", "", "-")])
-def test_an_endpoint_is_named_by_what_it_is_asked(written, route, name):
+def test_endpoint_names_are_normalised(written, route, name):
     assert endpoint(written, route) == name
 
 
-def test_stores_and_queues_without_spans_are_parts_by_what_their_callers_tell():
+def test_uninstrumented_databases_and_queues_are_inferred_from_tags():
     text = json.loads(zipkin(numbered(shop(
         Piece("shop", "SELECT orders", 100, 400, "client"), Piece("shop", "HGET", 500, 600, "client"),
         Piece("shop", "orders publish", 700, 800, "producer", children=[Piece("mail", "receive", 750, 990, "consumer")])))))
@@ -175,14 +175,14 @@ def test_a_batch_follows_the_messages_that_it_links_to():
     assert [(call.service, call.share) for call in found.endpoints["shop", "GET /orders"].async_calls] == [("mail", 1)]
 
 
-def test_requests_and_failures_are_counted_where_they_are():
+def test_requests_and_failures_are_counted_per_endpoint():
     found = graph(shop(asked("stock", "look", 100, 300), Piece("shop", "x", 400, 500, failed=True)), shop(end=3000))
     orders, stock = found.endpoints["shop", "GET /orders"], found.endpoints["stock", "look"]
     assert (orders.requests, orders.root_requests, orders.failed, stock.requests, stock.root_requests) == (2, 2, 0, 1, 0)
     assert sorted(orders.latency_ns.tolist()) == [1000 * US, 3000 * US]
 
 
-def test_parents_in_a_circle_are_opened():
+def test_parent_cycle_is_broken():
     spans = read(zipkin(numbered(shop(Piece("shop", "a", 100, 200, children=[Piece("shop", "b", 120, 150)]))))).spans
     root, first, second = sorted(spans)
     roots = trees([root, first._replace(parent=second.id), second])
@@ -200,14 +200,14 @@ def test_a_very_deep_tree_is_read_like_any_other(kind):
 
 
 @pytest.mark.proof
-def test_one_request_with_many_calls_is_read_in_time_that_grows_with_them():
+def test_request_with_thousands_of_calls_is_read():
     wide = shop(*[asked(f"part {at % 90}", f"x{at % 23}", 1 + at % 900, 950) for at in range(2000)])
     found = graph(wide)
     calls = [step for step in found.endpoints["shop", "GET /orders"].steps if isinstance(step, (Call, Parallel))]
     assert len(calls) > 1 and np.all(found.endpoints["shop", "GET /orders"].latency_ns == 1000 * US)
 
 
-def test_spans_that_last_for_ages_break_nothing():
+def test_very_long_spans_are_handled():
     ages = 1 << 51
     found = graph(shop(*[Piece("shop", "wait", at, ages) for at in range(9)], end=ages))
     assert found.endpoints["shop", "GET /orders"].latency_ns.tolist() == [ages * US]

@@ -1,4 +1,4 @@
-"""Exports as people save them, and what they are told where nothing can be read."""
+"""Reading trace exports in their various encodings and layouts, and the errors for unreadable files."""
 
 import base64
 import gzip
@@ -36,7 +36,7 @@ SAVED = {
 
 @pytest.mark.parametrize("write", FORMATS)
 @pytest.mark.parametrize("saved", SAVED)
-def test_however_an_export_is_saved_it_holds_the_same(write, saved):
+def test_encoding_and_formatting_do_not_matter(write, saved):
     text = write(PIECES)
     assert read(SAVED[saved](text)) == read(text)
 
@@ -61,15 +61,15 @@ def test_the_form_of_ids_and_times_does_not_matter():
     assert read(json.dumps({"batches": [resource for document in documents for resource in document["resourceSpans"]]})) == wanted
 
 
-def test_one_trace_of_jaeger_needs_nothing_around_it():
+def test_jaeger_trace_needs_no_envelope():
     trace = json.loads(jaeger(PIECES))["data"][0]
     assert read(json.dumps(trace)) == read(jaeger(PIECES))
-    for span in trace["spans"]:  # as its stores keep it, one span a line
+    for span in trace["spans"]:  # as Jaeger's storage backends keep it, one span per line
         span["process"] = trace["processes"][span.pop("processID")]
     assert read("\n".join(map(json.dumps, trace["spans"]))) == read(jaeger(PIECES))
 
 
-def test_one_record_of_zipkin_can_hold_both_sides_of_a_call():
+def test_zipkin_record_can_hold_client_and_server_spans():
     shop, stock = ({"serviceName": name, "ipv4": "10.0.0.1"} for name in ("shop", "stock"))
     times = {"cs": (1000, shop), "sr": (1100, stock), "ss": (1300, stock), "cr": (1500, shop)}
     annotations = [{"timestamp": time, "value": mark, "endpoint": endpoint} for mark, (time, endpoint) in times.items()]
@@ -78,14 +78,14 @@ def test_one_record_of_zipkin_can_hold_both_sides_of_a_call():
         ("shop", "client", 1_000_000, 1_500_000), ("stock", "server", 1_100_000, 1_300_000)]
 
 
-def test_a_last_line_that_was_still_being_written_is_left_out_and_told():
+def test_truncated_last_line_is_skipped_and_reported():
     lines = otlp(PIECES)
     found = read(lines + lines[:200])
     assert found.spans == read(lines).spans
     assert found.remarks == ("The last line is truncated and was skipped.",)
 
 
-def test_a_span_without_a_time_is_left_out_and_told():
+def test_untimed_span_is_skipped_and_reported():
     spans = json.loads(zipkin(PIECES))[0]
     del spans[3]["timestamp"]
     spans[2]["timestamp"] = float("nan")
@@ -109,12 +109,12 @@ def test_a_span_without_a_time_is_left_out_and_told():
     (bytes(range(32)) * 9, "is not a text file"),
     (b"PK\3\4", "in zip format"),
 ], ids=lambda value: str(value[:20]))
-def test_what_is_no_export_is_refused_in_a_sentence(text, said):
+def test_invalid_export_is_rejected_with_a_message(text, said):
     with pytest.raises(Mistake, match=said):
         read(text)
 
 
-def test_past_its_limits_a_file_is_refused():
+def test_file_over_limits_is_rejected():
     text = zipkin(PIECES).encode()
     with pytest.raises(Mistake, match="more than 3 spans") as refused:
         read_traces(BytesIO(text), max_spans=3)
@@ -126,7 +126,7 @@ def test_past_its_limits_a_file_is_refused():
 
 @pytest.mark.quick_rows("zipkin", "zipkin_shared")
 @pytest.mark.parametrize("write", FORMATS)
-def test_a_value_that_should_not_be_there_is_passed_over_or_refused(write):
+def test_unexpected_value_is_ignored_or_rejected(write):
     read_at_all = 0
     for document in mutated([json.loads(line) for line in write(PIECES[:2]).splitlines()]):
         try:

@@ -1,4 +1,4 @@
-"""The same calls are the same graph, whichever tool wrote them down, and the graph lasts as long as they did."""
+"""The same calls give the same graph in every trace format, and the graph reproduces their latency."""
 
 import pytest
 from hypothesis import given, settings
@@ -20,7 +20,7 @@ def test_every_tool_gives_the_same_graph(roots):
 @pytest.mark.proof
 @settings(max_examples=40, deadline=None, derandomize=True, database=None)
 @given(requests())
-def test_the_steps_of_a_request_last_as_long_as_it_did(root):
+def test_step_durations_add_up_to_request_latency(root):
     found = graph(root)
     for place, endpoint in found.endpoints.items():
         assert played_ns(found, place) == pytest.approx(endpoint.latency_ns[0], rel=0.05, abs=2000)

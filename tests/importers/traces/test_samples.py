@@ -1,4 +1,4 @@
-"""Traces as they were found, read as their tools show them. They lie beside the project, not in it."""
+"""Real traces are parsed as their tools display them. The files are stored next to the repository, not in it."""
 
 import json
 from collections import Counter
@@ -19,11 +19,11 @@ SAMPLES = {
     "zipkin-v2-shared-spans-yelp.json": "Zipkin",
 }
 IN_ORDER = [name for name in SAMPLES if "ai-agent" not in name and "messaging" not in name]
-"""Those in which a service does one thing after another, so that what it does adds up to its own time."""
+"""The samples in which each service works sequentially, so that its work adds up to its self time."""
 
 
 def sample(name: str):
-    """What is in the file, and how it is to be read."""
+    """The parsed sample and its expected values."""
     wanted = json.loads(shared("samples/readings.json"))[f"traces/{name}"]
     return read_traces(BytesIO(shared(f"samples/traces/{name}"))), wanted
 
@@ -33,7 +33,7 @@ def in_ms(times_ns) -> dict[str, float]:
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_samples_are_read_as_their_tools_show_them(name):
+def test_samples_match_expected_spans_and_calls(name):
     found, wanted = sample(name)
     assert (found.tool, len(found.spans), found.remarks) == (SAMPLES[name], wanted["spans"], ())
     assert Counter(span.service for span in found.spans) == wanted["spans_of_service"]
@@ -44,7 +44,7 @@ def test_samples_are_read_as_their_tools_show_them(name):
 
 
 @pytest.mark.parametrize("name", SAMPLES)
-def test_the_time_of_a_sample_goes_where_it_went(name):
+def test_sample_self_times_and_critical_path(name):
     found, wanted = sample(name)
     root, tree = max(trees(found.spans), key=lambda root: len(list(subtree(root)))), wanted["tree"]
     assert (root.end_ns - root.start_ns) / 1e6 == pytest.approx(tree["ms"])
@@ -60,7 +60,7 @@ def test_the_time_of_a_sample_goes_where_it_went(name):
 
 
 def own_ns(steps, service: str, found: Counter) -> Counter:
-    """The work in `steps` and the network of their calls, summed up for each service."""
+    """The work in `steps` plus the network time of their calls, summed per service."""
     for step in steps:
         if isinstance(step, Parallel):
             for branch in step.branches:
@@ -73,7 +73,7 @@ def own_ns(steps, service: str, found: Counter) -> Counter:
 
 
 @pytest.mark.parametrize("name", IN_ORDER)
-def test_the_work_in_the_graph_of_a_sample_is_the_self_time_of_its_services(name):
+def test_graph_work_equals_service_self_time(name):
     found, _wanted = sample(name)
     wanted, times = Counter(), Counter()
     for root in trees(found.spans):

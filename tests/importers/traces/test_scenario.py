@@ -1,4 +1,4 @@
-"""Traces become a scenario that runs, and answers about as fast as they did."""
+"""Traces become a scenario that runs and has about the same latency."""
 
 import json
 from io import BytesIO
@@ -29,13 +29,13 @@ def numbers(document, seconds=5):
 
 
 def asked(service, name, start, work, *children, network=200):
-    """The client's span and the server's of a call that begins at `start` and works for so long."""
+    """The client and server spans of a call that begins at `start` and has service time `work`."""
     return Piece(service, name, start, start + work + 2 * network, "client", children=[
         Piece(service, name, start + network, start + network + work, "server", children=list(children))])
 
 
 def shop(count=1500, rate_per_s=20.0, seed=1):
-    """Requests that work, ask the stock, then the payment and the mail together, and work again."""
+    """Requests that do some work, call stock, then call payment and mail in parallel, and do more work."""
     chance, at, roots = np.random.default_rng(seed), 0, []
     for _request in range(count):
         at += int(chance.exponential(1e6 / rate_per_s))
@@ -63,9 +63,9 @@ def test_the_simulated_latencies_agree_with_the_traces():
 
 
 @pytest.mark.proof
-def test_waiting_that_was_measured_is_not_taken_for_work():
+def test_queueing_delay_is_not_counted_as_service_time():
     chance, at, free, roots = np.random.default_rng(2), 0, 0, []
-    for gap, work in chance.exponential([10_000, 5000], (20_000, 2)).astype(int).tolist():  # one core, half busy
+    for gap, work in chance.exponential([10_000, 5000], (20_000, 2)).astype(int).tolist():  # one core at 50% utilisation
         at += gap
         free = max(at, free) + work + 1
         roots.append(Piece("shop", "GET /", at, free, "server"))
@@ -85,7 +85,7 @@ def test_each_sample_becomes_a_scenario_that_runs(name):
     assert summary["operations"]["ok"] > 0 and summary["operations"]["fail"] == 0
 
 
-def test_a_service_that_is_twice_as_slow_changes_the_answer_for_those_who_ask_it():
+def test_slow_service_affects_only_its_callers():
     cart = [Piece("cart", "GET /cart", at, at + 5000, "server") for at in range(0, 2_000_000, 100_000)]
     found = graph(*cart, *[Piece("shop", "GET /orders", at, at + 30_400, "server", children=[
         Piece("shop", "look", at + 5000, at + 25_400, "client", children=[Piece("stock", "look", at + 5200, at + 25_200, "server")])])
@@ -99,7 +99,7 @@ def test_a_service_that_is_twice_as_slow_changes_the_answer_for_those_who_ask_it
     assert after["cart.GET /cart"] == pytest.approx(before["cart.GET /cart"], rel=0.01)
 
 
-def test_what_has_no_spans_of_its_own_is_a_store_a_cache_or_a_queue():
+def test_uninstrumented_peer_becomes_database_cache_or_queue():
     from tests.importers.traces.written import numbered, read, zipkin
 
     tags = {"SELECT orders": {"db.system": "postgresql"}, "INSERT orders": {"db.system": "postgresql"}, "HGET": {"db.system": "redis"},
@@ -120,7 +120,7 @@ def test_what_has_no_spans_of_its_own_is_a_store_a_cache_or_a_queue():
     assert {part["name"]: part["answered"] > 0 for part in numbers(document)["parts"]} == dict.fromkeys(found, True)
 
 
-def test_a_service_that_is_asked_again_is_drawn_twice_and_one_that_asks_itself_pauses():
+def test_reentrant_service_is_duplicated_but_self_call_is_not():
     again = Piece("shop", "price", 300, 400, "server")
     found = graph(Piece("shop", "GET /", 0, 1000, "server", children=[
         Piece("cart", "list", 100, 900, "server", children=[again, Piece("cart", "list", 500, 800, "server")])]))
@@ -130,7 +130,7 @@ def test_a_service_that_is_asked_again_is_drawn_twice_and_one_that_asks_itself_p
     assert numbers(document)["operations"]["fail"] == 0
 
 
-def test_many_endpoints_and_many_calls_fit_into_a_drawing():
+def test_many_endpoints_and_calls_fit_in_a_diagram():
     calls = [Piece("stock", f"look {chr(97 + at % 26)}{chr(97 + at // 26)}", 10 * at, 10 * at + 9, "server") for at in range(90)]
     wide = [Piece("mail", f"send {chr(97 + at)}", 900, 1000, "server") for at in range(20)]
     document = scenario_of_traces(graph(Piece("shop", "GET /", 0, 1000, "server", children=calls + wide)), "shop")
@@ -142,11 +142,11 @@ def test_many_endpoints_and_many_calls_fit_into_a_drawing():
 @pytest.mark.proof
 @settings(max_examples=30, deadline=None)
 @given(requests())
-def test_whatever_was_traced_can_be_drawn(root):
+def test_any_trace_gives_a_valid_scenario(root):
     parse(scenario_of_traces(graph(root), "x"))
 
 
-def test_more_parts_than_a_drawing_can_have_are_refused_in_a_sentence():
+def test_too_many_components_are_rejected_with_a_message():
     many = Piece("shop", "GET /", 0, 1000, "server", children=[Piece(f"part {at}", "x", 0, 9, "server") for at in range(120)])
     with pytest.raises(Mistake, match="The traces contain 121 components, but a diagram is limited to 99"):
         scenario_of_traces(graph(many), "shop")
@@ -156,11 +156,11 @@ def test_more_parts_than_a_drawing_can_have_are_refused_in_a_sentence():
     ([5, 5, 5], {"law": "deterministic", "mean_ms": 5}), ([1e-6], None), ([], None),
     ([1, 3], {"law": "erlang", "mean_ms": 2, "stages": 4}), ([0, 2], {"law": "exponential", "mean_ms": 1}),
     ([0, 0, 0, 4], {"law": "hyperexponential", "mean_ms": 1, "scv": 3})])
-def test_a_law_has_the_mean_and_the_variance_of_what_was_measured(times, wanted):
+def test_fitted_distribution_matches_mean_and_variance(times, wanted):
     assert distribution((np.array(times) * 1e6).astype(np.int64)) == wanted
 
 
-def test_parts_are_about_half_busy():
+def test_sizing_targets_half_utilisation():
     assert size(1.0, 1.0) == (1, pytest.approx(0.5)) and size(0.0, 0.0) == (1, 1.0)
     for at_once in (2.0, 7.5, 40.0, 3000.0):
         found = size(at_once, 1.0)

@@ -1,4 +1,4 @@
-"""Writes the same calls as each tool exports them."""
+"""Serializes the same spans in each tracing tool's export format."""
 
 import base64
 import json
@@ -15,7 +15,7 @@ KINDS = {"internal": 1, "server": 2, "client": 3, "producer": 4, "consumer": 5}
 
 @dataclass
 class Piece:
-    """A span, in microseconds from the beginning of its trace."""
+    """A span. Times are in microseconds from the start of its trace."""
 
     service: str
     name: str
@@ -30,7 +30,7 @@ class Piece:
 
 
 def numbered(*roots: Piece) -> list[Piece]:
-    """All pieces below the roots, each root a trace, with their ids."""
+    """Flatten the span trees and assign ids. Each root is one trace."""
     found = []
     for trace, root in enumerate(roots, 1):
         ahead = [(root, None)]
@@ -43,7 +43,7 @@ def numbered(*roots: Piece) -> list[Piece]:
 
 
 def jaeger(pieces: list[Piece]) -> str:
-    """As the button "Download results" saves it."""
+    """The format of Jaeger's "Download results" button."""
     traces = {}
     for piece in pieces:
         trace = traces.setdefault(piece.trace, {"traceID": f"{piece.trace:x}", "spans": [], "processes": {}, "warnings": None})
@@ -58,7 +58,7 @@ def jaeger(pieces: list[Piece]) -> str:
 
 
 def jaeger_messages(pieces: list[Piece]) -> str:
-    """As Jaeger hands spans on in a queue: its own messages in JSON, one a line."""
+    """The format Jaeger writes to a queue: its own messages as JSON, one per line."""
     lines = []
     for piece in pieces:
         moment = datetime.fromtimestamp((EPOCH_US + piece.start) // 10**6, UTC)
@@ -77,7 +77,7 @@ def _base64(number: int, length: int) -> str:
 
 
 def zipkin(pieces: list[Piece]) -> str:
-    """The second format. A list of traces, as the API answers a search."""
+    """Zipkin v2: a list of traces, as in the API's search response."""
     traces = {}
     for piece in pieces:
         span = {"traceId": f"{piece.trace:032x}", "id": f"{piece.id:016x}", "name": piece.name, "timestamp": EPOCH_US + piece.start,
@@ -90,7 +90,7 @@ def zipkin(pieces: list[Piece]) -> str:
 
 
 def zipkin_shared(pieces: list[Piece]) -> str:
-    """The second format, where client and server write the same id."""
+    """Zipkin v2 with shared spans: client and server use the same span id."""
     twins = {piece.id: piece.parent.id for piece in pieces if piece.kind == "server" and piece.parent and piece.parent.kind == "client"}
     traces = json.loads(zipkin(pieces))
     for span in (span for trace in traces for span in trace):
@@ -104,7 +104,7 @@ def zipkin_shared(pieces: list[Piece]) -> str:
 
 
 def zipkin_1(pieces: list[Piece]) -> str:
-    """The first format: what happened is told by annotations."""
+    """Zipkin v1: events are recorded as annotations."""
     marks = {"client": ("cs", "cr"), "server": ("sr", "ss"), "producer": ("ms",), "consumer": ("mr",)}
     spans = []
     for piece in pieces:
@@ -120,7 +120,7 @@ def zipkin_1(pieces: list[Piece]) -> str:
 
 
 def otlp(pieces: list[Piece]) -> str:
-    """One request to a collector a line, as its file exporter writes them."""
+    """One collector request per line, as the collector's file exporter writes them."""
     lines = []
     for service in dict.fromkeys(piece.service for piece in pieces):
         spans = [{
@@ -143,12 +143,12 @@ def read(text: str | bytes):
 
 
 def graph(*roots: Piece, write=otlp, **how):
-    """The graph of the traces that begin with `roots`."""
+    """The call graph of the traces with root spans `roots`."""
     return call_graph(read(write(numbered(*roots))).spans, **how)
 
 
 def plain(step) -> tuple:
-    """A step, or a tuple of steps, that can be compared."""
+    """A comparable form of a step or a tuple of steps."""
     if isinstance(step, tuple):
         return tuple(map(plain, step))
     if isinstance(step, Parallel):
@@ -159,14 +159,14 @@ def plain(step) -> tuple:
 
 
 def told(found) -> dict:
-    """All that a graph says, so that it can be compared."""
+    """A comparable form of the whole call graph."""
     return {place: (endpoint.requests, endpoint.root_requests, endpoint.failed, plain(endpoint.steps), plain(endpoint.async_calls),
                     endpoint.latency_ns.tolist())
             for place, endpoint in found.endpoints.items()} | {"kinds": found.kinds}
 
 
 def played_ns(found, place) -> float:
-    """How long the endpoint takes if each step takes as long as on average."""
+    """The endpoint's latency if every step takes its mean time."""
     return sum(_played_ns(found, step) for step in found.endpoints[place].steps)
 
 

@@ -1,4 +1,4 @@
-"""Objects that make histories from a seed: right ones, and broken twins of each. And their definitions, tried by trying every order."""
+"""Seeded history generators for correct objects and variants with planted bugs, and a brute-force oracle that tries every order."""
 
 import random
 from itertools import chain, combinations
@@ -7,7 +7,7 @@ from simulator.judges.consistency.history import History, Operation
 
 
 class Lock:
-    """Waits until it is free."""
+    """An acquire blocks until the lock is free."""
 
     kind = "lock"
 
@@ -25,7 +25,7 @@ class Lock:
 
 
 class LockHeldTwice(Lock):
-    """Now and then lets in a second one."""
+    """Sometimes grants the lock to a second holder."""
 
     def may(self, f):
         return super().may(f) or (f == "acquire" and self.chance.random() < 0.3)
@@ -51,7 +51,7 @@ class Set:
 
 
 class SetThatLoses(Set):
-    """Forgets an element that was acknowledged."""
+    """Loses an acknowledged element."""
 
     def done(self, f, value):
         if f == "read" and self.elements and self.chance.random() < 0.3:
@@ -78,7 +78,7 @@ class Counter:
 
 
 class CounterThatLoses(Counter):
-    """Two add at one time, one of them for nothing."""
+    """Lost update: one of two concurrent adds has no effect."""
 
     def done(self, f, value):
         return super().done(f, 0 if f == "add" and self.chance.random() < 0.3 else value)
@@ -136,7 +136,7 @@ class Queue:
 
 
 class QueueThatRepeats(Queue):
-    """Sometimes hands out an element and keeps it."""
+    """Sometimes returns an element without removing it."""
 
     def done(self, f, value):
         if f == "dequeue" and self.content and self.chance.random() < 0.4:
@@ -145,7 +145,7 @@ class QueueThatRepeats(Queue):
 
 
 class OvertakingQueue(Queue):
-    """Hands out whatever it likes: no queue, but a right one without order."""
+    """Dequeues a random element: not FIFO, but a correct unordered queue."""
 
     def place(self):
         return self.chance.randrange(len(self.content))
@@ -168,7 +168,7 @@ class OvertakingValues(OvertakingQueue):
 
 
 def history(seed, kind, count=7, clients=3, lost=0.15):
-    """`count` operations of `clients`, each of which takes effect at one moment between begin and end; some ends are never known."""
+    """`count` operations by `clients`. Each takes effect atomically between invocation and completion; some outcomes are indeterminate."""
     chance = random.Random(seed)
     thing, made, running, place = kind(chance), [], [], 0
     idle = [f"c{n}" for n in range(clients)]
@@ -202,11 +202,11 @@ def operation(entry):
     return Operation(entry["id"], entry["client"], entry["f"], None, entry["value"], result, begins, ends, outcome, begins, ends)
 
 
-# The definitions
+# Sequential specifications
 
 
 def after(kind, state, operation):
-    """All states after an operation, none where it cannot have had its answer. Of an unknown dequeue there may be several."""
+    """The possible states after an operation: none if its result is illegal, possibly several after an indeterminate dequeue."""
     known = operation.outcome == "ok"
     if kind == "lock":
         return [operation.f == "acquire"] if state == (operation.f == "release") else []
@@ -229,7 +229,9 @@ FIRST = {"lock": False, "set": (), "counter": 0, "text": "", "queue": (), "unord
 
 
 def explained(history, operations=None, may=()):
-    """Herlihy and Wing's definition: some order of what happened, and of some of what may have, is legal and keeps real time."""
+    """Linearizability (Herlihy and Wing): some order of the completed operations and a subset of the indeterminate ones is legal and
+    respects real time.
+    """
     told = [operation for operation in (history.operations if operations is None else operations) if operation.outcome != "fail"]
     sure = [operation for operation in told if operation.outcome == "ok"]
     perhaps = [operation for operation in (*told, *may) if operation not in sure and operation.f != "read"]

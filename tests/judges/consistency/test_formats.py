@@ -1,4 +1,4 @@
-"""What people have, read back: whatever is written in any of these formats is the same history, and gets the same verdict."""
+"""History formats: each one round-trips to the same history and gets the same verdict."""
 
 import json
 from dataclasses import replace
@@ -23,7 +23,7 @@ KINDS = [objects.Lock, objects.Set, objects.SetThatLoses, objects.Counter, objec
 
 
 def rows_of(made):
-    """As a run's table has them: its clients go on after an unknown end."""
+    """Rows as in a run's table, where a client continues after an indeterminate operation."""
     return [operation.row() | {"client": operation.client.rstrip("+"), "outcome": None if operation.outcome == "info"
                                else operation.outcome}
             for operation in made.operations]
@@ -34,7 +34,7 @@ def edn(rows):
 
 
 def printed(rows, before=""):
-    """As Jepsen prints it, in history.txt or after what a logger puts before each line."""
+    """Jepsen's printed format, as in history.txt or with a logger prefix on each line."""
     def line(entry):
         told = [str(entry["process"]), f":{entry['type']}", f":{entry['f']}", jepsen.edn(entry["value"])]
         return before + "\t".join(told) + "\n"
@@ -62,7 +62,7 @@ TYPED = {
 
 
 def seen(history):
-    """What the judges look at, whatever clients are called."""
+    """The fields that the checkers use, ignoring client names."""
     return [(operation.f, operation.key, operation.value, operation.result, operation.outcome, operation.begins, operation.ends)
             for operation in history.operations]
 
@@ -71,7 +71,7 @@ def seen(history):
 @pytest.mark.parametrize("name", FORMATS)
 @TRIED
 @given(seed=st.integers(0, 10**6), kind=st.sampled_from(KINDS))
-def test_what_is_written_is_read_back_equal_and_gets_the_same_verdict(name, seed, kind):
+def test_round_trip_preserves_history_and_verdict(name, seed, kind):
     made = objects.history(seed, kind, count=12)
     rows = rows_of(made)
     found, = read(FORMATS[name](rows))
@@ -82,7 +82,7 @@ def test_what_is_written_is_read_back_equal_and_gets_the_same_verdict(name, seed
 
 @pytest.mark.parametrize("typed", TYPED)
 @pytest.mark.parametrize("name", FORMATS)
-def test_line_ends_and_empty_lines_change_nothing(name, typed):
+def test_line_endings_and_blank_lines_are_ignored(name, typed):
     for seed in range(6):
         text = FORMATS[name](rows_of(stores.history(seed, count=10, cas=0, keys=(None,))))
         assert seen(read(TYPED[typed](text))[0].history) == seen(read(text)[0].history)
@@ -96,7 +96,7 @@ VALUES = st.recursive(SINGLE, lambda inner: st.lists(inner, max_size=3) | st.dic
 @pytest.mark.proof
 @TRIED
 @given(value=VALUES)
-def test_every_value_survives_edn_and_json(value):
+def test_values_round_trip_in_edn_and_json(value):
     row = {"id": 0, "client": "a", "f": "write", "key": None, "value": value, "result": None, "invoked_ns": 0, "completed_ns": 1,
            "outcome": "ok"}
     for name in ("history.edn", "a list", "json lines", "json", "rows"):
@@ -107,7 +107,7 @@ def test_every_value_survives_edn_and_json(value):
 @settings(max_examples=300, derandomize=True, deadline=None, database=None)
 @given(seed=st.integers(0, 20), name=st.sampled_from(list(FORMATS)), place=st.floats(0, 1), other=st.text(max_size=4),
        dropped=st.integers(0, 5))
-def test_whatever_is_damaged_is_read_or_gets_its_sentence(seed, name, place, other, dropped):
+def test_corrupt_input_parses_or_raises_with_line_number(seed, name, place, other, dropped):
     text = FORMATS[name](rows_of(objects.history(seed, KINDS[seed % len(KINDS)], count=5)))
     at = int(place * len(text))
     try:
@@ -118,7 +118,7 @@ def test_whatever_is_damaged_is_read_or_gets_its_sentence(seed, name, place, oth
         assert all(judge(parsed.history, ["linearizable"], 500) for parsed in found)
 
 
-def test_events_may_end_in_info_or_fail_and_tell_a_result_with_their_end():
+def test_completion_events_carry_outcome_and_result():
     events = [[0, "inv", "write", 1], [0, "info", "write", None], [1, "inv", "read", None], [1, "ok", "read", 1], [1, "inv", "write", 2],
               [1, "fail", "write", 2]]
     found, = read(json.dumps({"events": events}))
@@ -126,14 +126,14 @@ def test_events_may_end_in_info_or_fail_and_tell_a_result_with_their_end():
         ("write", None, "info", None), ("read", 1, "ok", 3), ("write", None, "fail", 5)]
 
 
-def test_other_words_for_the_same_operation_are_understood():
+def test_operation_aliases_are_normalized():
     lines = ["0 :invoke :put 1", "0 :ok :put 1", "1 :invoke :get nil", "1 :ok :get 1", "1 :invoke :incr nil", "1 :fail :incr nil :timeout"]
     made = read("\n".join(lines))[0].history
     assert [(operation.f, operation.value, operation.result)
             for operation in made.operations] == [("write", 1, None), ("read", None, 1), ("add", 1, None)]
 
 
-def test_clients_may_have_names_and_the_nemesis_is_no_client():
+def test_named_clients_are_parsed_and_nemesis_is_not_a_client():
     lines = ['{"type": "invoke", "process": "ann", "f": "write", "value": 1}', '{"type": "info", "process": "nemesis", "f": "start"}',
              '{"type": "ok", "process": "ann", "f": "write", "value": 1}']
     made = read("\n".join(lines))[0].history
@@ -146,19 +146,19 @@ CASE_VERDICTS = {"list-in-parentheses.edn": "yes", "jepsen-history.txt": "no", "
 
 @pytest.mark.skipif(not CASES.exists(), reason="the cases of the shared folder are not here")
 @pytest.mark.parametrize("name", CASE_VERDICTS)
-def test_what_people_brought_is_judged_right(name):
+def test_shared_cases_get_expected_verdicts(name):
     found, = read((CASES / name).read_text())
     assert judge(found.history)[0].verdict == CASE_VERDICTS[name]
 
 
 @pytest.mark.skipif(not PUBLIC.exists(), reason="the public histories of the shared folder are not here")
 @pytest.mark.parametrize("file", sorted(PUBLIC.glob("porcupine/*.txt")), ids=lambda file: file.stem)
-def test_the_key_value_stores_of_porcupine_are_judged_right(file):
+def test_porcupine_kv_histories_get_expected_verdicts(file):
     found, = read(file.read_text())
     assert judge(found.history)[0].verdict == ("yes" if file.stem.endswith("ok") else "no")
 
 
-def test_a_history_says_by_itself_what_it_is_of():
+def test_history_data_type_is_detected():
     for kind in (objects.Lock, objects.Set, objects.Counter, objects.Text, objects.Queue):
         made = [objects.history(seed, kind, count=30, clients=5, lost=0.02) for seed in range(20)]
         assert [judge(replace(generated, kind=None, by_id={}))[0] for generated in made] == [judge(generated)[0]

@@ -1,4 +1,4 @@
-"""Locks, sets, counters, texts and queues: the judges say what the definitions say, and see what is broken."""
+"""Locks, sets, counters, texts and queues: the checkers agree with the definitions and detect planted bugs."""
 
 from dataclasses import replace
 
@@ -23,7 +23,7 @@ def verdict(made):
 
 @tried
 @pytest.mark.parametrize("kind", [*RIGHT, *BROKEN, objects.OvertakingSeenEmpty, objects.RepeatingValues, objects.OvertakingValues])
-def test_a_verdict_is_what_the_definition_says(kind, tried):
+def test_verdict_matches_brute_force_oracle(kind, tried):
     for seed in tried:
         made = history(seed, kind)
         assert verdict(made).verdict == YES[explained(made)], seed
@@ -31,7 +31,7 @@ def test_a_verdict_is_what_the_definition_says(kind, tried):
 
 @tried
 @pytest.mark.parametrize("kind", [objects.Queue, objects.QueueThatRepeats, objects.OvertakingSeenEmpty, objects.OvertakingValues])
-def test_a_queue_without_order_is_judged_by_its_own_definition(kind, tried):
+def test_unordered_queue_verdict_matches_oracle(kind, tried):
     for seed in tried:
         made = replace(history(seed, kind), kind="unordered-queue")
         found = verdict(made)
@@ -40,7 +40,7 @@ def test_a_queue_without_order_is_judged_by_its_own_definition(kind, tried):
 
 @tried
 @pytest.mark.parametrize("kind", [*RIGHT, *BROKEN])
-def test_a_conflict_is_one_and_a_witness_explains(kind, tried):
+def test_conflicts_and_witnesses_are_valid(kind, tried):
     for seed in tried:
         made = history(seed, kind)
         found = verdict(made)
@@ -48,7 +48,7 @@ def test_a_conflict_is_one_and_a_witness_explains(kind, tried):
             core = [made.by_id[id_] for id_ in found.conflict if id_ not in found.more["sources"]]
             rest = [operation for operation in made.operations if operation not in core]
             if "while" in found.template:
-                continue  # see test_of_many_who_wait_for_a_lock_the_two_who_have_it_are_told
+                continue  # see test_contended_lock_conflict_names_the_two_holders
             assert not explained(made, core, may=rest), seed
             for left_out in core:
                 others = [operation for operation in core if operation is not left_out]
@@ -59,7 +59,7 @@ def test_a_conflict_is_one_and_a_witness_explains(kind, tried):
 
 
 def in_order(made, witness):
-    """Whether the witness is legal and keeps real time."""
+    """Assert that the witness is legal and respects real-time order."""
     order = [made.by_id[id_] for id_ in witness]
     assert {operation.id
             for operation in made.operations if operation.outcome == "ok"} <= set(witness) and len(set(witness)) == len(witness)
@@ -73,14 +73,14 @@ def in_order(made, witness):
 @pytest.mark.quick_rows("Lock-LockHeldTwice-60 seeds", "Queue-QueueThatRepeats-60 seeds")
 @tried
 @pytest.mark.parametrize(("right", "broken"), list(zip(RIGHT, BROKEN, strict=True)))
-def test_a_right_object_is_never_blamed_and_its_broken_twin_is_seen(right, broken, tried):
+def test_correct_object_passes_and_planted_bug_is_detected(right, broken, tried):
     assert [seed for seed in tried if verdict(history(seed, right, count=60, clients=5, lost=0)).verdict != "yes"] == []
     caught = [seed for seed in tried if verdict(history(seed, broken, count=60, clients=5, lost=0.03)).verdict == "no"]
     assert len(caught) > 0.5 * len(tried)
 
 
-def test_of_many_who_wait_for_a_lock_the_two_who_have_it_are_told():
-    """Each of them may have had it in the meantime, so that no few operations contradict each other by themselves."""
+def test_contended_lock_conflict_names_the_two_holders():
+    """Any waiter may have held the lock in between, so no small set of operations conflicts on its own."""
     place = 30
     made = [operation(number, f"c{number}", "acquire", number, None) for number in range(12)]
     for number in range(10):

@@ -1,4 +1,4 @@
-"""Clients of a log with partitions, from a seed: a right log, and broken twins of it."""
+"""Seeded client histories of a partitioned log: a correct log, and variants with planted bugs."""
 
 import random
 
@@ -6,7 +6,7 @@ from simulator.judges.consistency.history import of_rows
 
 
 class Log:
-    """Two producers and two consumers of one group, who hand the partitions over now and then."""
+    """Two producers, and two consumers in one group that occasionally rebalances."""
 
     def __init__(self, seed):
         self.chance, self.rows, self.now = random.Random(seed), [], 0
@@ -14,13 +14,13 @@ class Log:
         self.places = {"a": 0, "b": 0}
 
     def told(self, client, f, key, value, result, outcome="ok"):
-        """One operation after the other, each a moment long."""
+        """Record an operation. Operations are sequential and take 1 ns each."""
         self.now += 2
         self.rows.append({"id": len(self.rows), "client": client, "f": f, "key": key, "value": value, "result": result,
                           "invoked_ns": self.now - 1, "completed_ns": self.now, "outcome": outcome})
 
     def append(self, key, record):
-        """Where the record stands."""
+        """Return the record's offset."""
         self.records[key].append(record)
         return len(self.records[key]) - 1
 
@@ -57,7 +57,7 @@ class Log:
 
 
 class Loses(Log):
-    """Acknowledges what it does not keep: the next record gets the same offset."""
+    """Acknowledges a record without storing it, so the next record gets the same offset."""
 
     def append(self, key, record):
         if self.chance.random() < 0.1:
@@ -66,7 +66,7 @@ class Loses(Log):
 
 
 class Repeats(Log):
-    """Appends again what was sent again."""
+    """Appends a retried record twice."""
 
     def append(self, key, record):
         place = super().append(key, record)
@@ -76,7 +76,7 @@ class Repeats(Log):
 
 
 class ReadsAgain(Log):
-    """A partition goes to a reader who begins before the last record that was read."""
+    """Reassigns a partition to a consumer that starts before the last record read."""
 
     def hand_over(self):
         self.places["a"] = max(0, self.places["a"] - 2)
@@ -89,7 +89,7 @@ class ReadsAgain(Log):
 
 
 class LeavesOut(Log):
-    """A reader goes on behind records that it has not read."""
+    """A consumer skips unread records."""
 
     def poll(self, client, key):
         if self.chance.random() < 0.2 and self.places[key] < len(self.records[key]) - 1:
@@ -98,7 +98,7 @@ class LeavesOut(Log):
 
 
 class Overtakes(Log):
-    """Puts a record before one that had been acknowledged."""
+    """Inserts a record before an acknowledged one."""
 
     def append(self, key, record):
         place = super().append(key, record)
@@ -110,7 +110,7 @@ class Overtakes(Log):
 
 
 class KeepsRefused(Log):
-    """Refuses a record and keeps it."""
+    """Rejects a record but stores it."""
 
     def refuse(self, client, key, record):
         self.append(key, record)

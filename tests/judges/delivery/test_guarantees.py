@@ -1,4 +1,4 @@
-"""Promises of delivery: a right log keeps all, each broken twin breaks its own, and other people's histories are understood."""
+"""Delivery guarantees: a correct log meets all, each planted bug violates the expected one, and external histories can be checked."""
 
 import json
 
@@ -23,13 +23,13 @@ def verdicts(history):
 
 
 @tried
-def test_a_right_log_keeps_every_promise(tried):
+def test_correct_log_meets_all_guarantees(tried):
     assert [seed for seed in tried if any(verdict.verdict != "yes" for verdict in judge(logs.Log(seed).history()))] == []
 
 
 @tried
 @pytest.mark.parametrize("broken", BROKEN)
-def test_each_broken_log_is_seen_by_name(broken, tried):
+def test_planted_bug_reports_expected_anomaly(broken, tried):
     promise, names = BROKEN[broken]
     found = [verdicts(broken(seed).history())[promise] for seed in tried]
     caught = [verdict for verdict in found if verdict.verdict == "no"]
@@ -43,7 +43,7 @@ def test_exactly_once_is_at_least_once_and_at_most_once():
             assert (found["exactly_once"].verdict == "yes") == (found["at_least_once"].verdict == found["at_most_once"].verdict == "yes")
 
 
-def test_what_nobody_could_have_read_yet_is_not_lost():
+def test_record_sent_after_last_poll_is_not_lost():
     log = logs.Log(1)
     log.told("producer-1", "send", "a", "first", 0)
     log.told("consumer-1", "poll", "a", None, [[0, "first"]])
@@ -51,7 +51,7 @@ def test_what_nobody_could_have_read_yet_is_not_lost():
     assert lost(logs.of_rows(log.rows)) == {} and verdicts(logs.of_rows(log.rows))["exactly_once"].verdict == "yes"
 
 
-def test_what_stands_before_the_place_where_reading_began_is_not_lost():
+def test_records_before_start_offset_are_not_lost():
     log = logs.Log(1)
     for offset, record in enumerate("abcd"):
         log.told("producer-1", "send", "a", record, offset)
@@ -63,7 +63,7 @@ def test_what_stands_before_the_place_where_reading_began_is_not_lost():
         assert list(lost(history)) == [2], "the first reader had to begin at c, and the second went on behind it"
 
 
-def test_without_a_reader_nothing_is_decided():
+def test_verdict_is_unknown_without_consumer():
     log = logs.Log(1)
     log.told("producer-1", "send", "a", "first", 0)
     assert {verdict.verdict for verdict in judge(logs.of_rows(log.rows))} == {"unknown"}
@@ -94,7 +94,7 @@ KAFKA = """
 """
 
 
-def test_histories_of_jepsens_workload_for_kafka_are_judged():
+def test_jepsen_kafka_workload_histories_are_checked():
     right, = read(KAFKA % "[1 2] ")
     assert {verdict.verdict for verdict in judge(right.history)} == {"yes"} and not right.transactional
     wrong, = read(KAFKA % "")
@@ -103,6 +103,6 @@ def test_histories_of_jepsens_workload_for_kafka_are_judged():
     assert lost(wrong.history) == {0: [0, 3]}
 
 
-def test_all_promises_are_asked_for_by_name():
+def test_guarantees_are_selectable_by_name():
     for promise in GUARANTEES:
         assert [verdict.model for verdict in judge(logs.Log(3).history(), [promise])] == [promise]

@@ -33,7 +33,7 @@ def violated(history):
 
 
 @pytest.mark.parametrize("tried", seeds(60, 1500, first=0))
-def test_a_correct_log_raises_no_alarm_and_its_unseen_records_are_counted(tried):
+def test_correct_log_passes_and_unseen_records_are_counted(tried):
     logs = [kafka.Kafka(seed) for seed in tried]
     for seed, log in zip(tried, logs, strict=True):
         assert {(verdict.verdict, verdict.more["unseen"]) for verdict in judge(log.history())} == {("yes", log.unseen)}, seed
@@ -41,7 +41,7 @@ def test_a_correct_log_raises_no_alarm_and_its_unseen_records_are_counted(tried)
 
 
 @pytest.mark.parametrize("plant", EXPECTED, ids=lambda plant: plant.__name__)
-def test_a_planted_anomaly_is_found_by_its_name_and_nothing_else_is(plant):
+def test_exactly_the_planted_anomaly_is_reported(plant):
     for seed in range(8):
         assert violated(kafka.planted(seed, plant)) == EXPECTED[plant], seed
 
@@ -53,7 +53,7 @@ def test_the_sends_of_lost_and_duplicated_records_are_listed(plant, kind, from_t
     assert affected_sends(history) == expected
 
 
-def test_contradictory_acknowledgements_need_no_reader():
+def test_conflicting_acks_are_detected_without_consumer():
     log = kafka.Kafka(0)
     log.entries.clear()
     kafka.one_offset_acknowledged_twice(log, 0, 0, 1, 2, 3)

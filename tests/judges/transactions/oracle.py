@@ -1,4 +1,4 @@
-"""The isolation levels by their definitions: every order is tried. For a handful of transactions."""
+"""Brute-force oracle for the isolation levels: applies their definitions to every order. Only for a handful of transactions."""
 
 from itertools import combinations, pairwise, permutations, product
 
@@ -8,7 +8,7 @@ DIRTY = object()
 
 
 def levels(transactions):
-    """{level: whether it holds} of Transactions; None where it hangs on whether one must see its own writes."""
+    """{level: whether it holds} for Transactions; None if that depends on whether a transaction must see its own writes."""
     sure = [transaction for transaction in transactions if transaction.outcome == "ok"]
     open_ = [transaction for transaction in transactions if transaction.outcome == "info" and transaction.steps]
     choices = [[*sure, *some] for size in range(len(open_) + 1) for some in combinations(open_, size)]
@@ -23,7 +23,7 @@ def levels(transactions):
 
 
 def _play(txn, state):
-    """The state after a transaction; None where it could not have read what it did."""
+    """The state after a transaction, or None if its reads are impossible in this state."""
     state = dict(state)
     for f, key, value in txn.steps:
         if f == READ:
@@ -48,7 +48,7 @@ def _serial(rest, state, done, timed):
 
 
 def _snapshots(choice):
-    """Every order of points to start and to commit at."""
+    """Try every order of start and commit points."""
     writes = {txn.id: {key for f, key, _value in txn.steps if f != READ} for txn in choice}
 
     def go(waiting, running, state):
@@ -73,7 +73,7 @@ def _snapshots(choice):
 
 
 def _blind(txn):
-    """Whether a transaction reads something else than what it wrote."""
+    """Whether a transaction fails to read its own writes."""
     own = {}
     for f, key, value in txn.steps:
         if f == "append":
@@ -88,7 +88,7 @@ def _blind(txn):
 
 
 def _versions(choice, repeatable):
-    """Every order of the versions of each key: whether one allows the reads and gives no cycle."""
+    """Whether some version order of each key allows the reads and has no dependency cycle."""
     writers = {}
     for txn in choice:
         for f, key, value in txn.steps:
@@ -119,7 +119,9 @@ def _allowed(choice, writers, orders, repeatable):
 
 
 def _version(txn, key, value, writers, order, own):
-    """How many versions of others were there for a read; None where the version order does not allow it, DIRTY where it saw only itself."""
+    """The number of other transactions' versions visible to a read; None if the version order forbids it, DIRTY if it saw only its own
+    writes.
+    """
     if value is None or value == []:
         return 0 if not own else DIRTY
     if not isinstance(value, list):

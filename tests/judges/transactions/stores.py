@@ -1,7 +1,7 @@
-"""A small store with transactions, right and broken in one place, and the histories that its clients write down.
+"""A small transactional store, variants with one planted bug each, and their client histories.
 
-Each transaction reads from a snapshot and keeps its writes until it commits; it commits only if nothing that it read or
-wrote has changed since. That is strict serializability, and each twin leaves one of its rules out.
+Each transaction reads from a snapshot and buffers its writes. It commits only if nothing it read or wrote has changed since. This gives
+strict serializability; each variant omits one rule.
 """
 
 from random import Random
@@ -11,7 +11,7 @@ from simulator.judges.consistency.history import History
 
 
 class Store:
-    """Strictly serializable. versions: of each key, (number of the commit, value), the newest last."""
+    """Strictly serializable. versions: (commit number, value) pairs per key, newest last."""
 
     def __init__(self, chance, lists):
         self.chance, self.lists = chance, lists
@@ -25,7 +25,7 @@ class Store:
         return next((value for number, value in versions if at is None or number <= at), [] if self.lists else None)
 
     def seen(self, txn, key):
-        """What others wrote, as this transaction sees it."""
+        """Other transactions' writes, as visible to this one."""
         return self.latest(key, txn["at"])
 
     def own(self, txn, key, there):
@@ -40,7 +40,7 @@ class Store:
         txn["own"].setdefault(key, []).append(value)
 
     def checked(self, txn):
-        """The keys that may not have changed since the transaction began."""
+        """The keys that must be unchanged since the transaction began."""
         return {**txn["reads"], **txn["own"]}
 
     def commit(self, txn):
@@ -52,25 +52,25 @@ class Store:
         return True
 
     def abort(self, txn):
-        """The client gives up."""
+        """The client aborts the transaction."""
 
 
 class Snapshots(Store):
-    """Snapshot isolation: what was only read may have changed, so writes can be skewed."""
+    """Snapshot isolation: the read set is not validated, which allows write skew."""
 
     def checked(self, txn):
         return txn["own"]
 
 
 class NoFirstCommitter(Store):
-    """Snapshots, but nobody looks whether the written keys changed: updates are lost."""
+    """Snapshots without first-committer-wins, which allows lost updates."""
 
     def checked(self, txn):
         return {}
 
 
 class ReadCommitted(Store):
-    """Every read sees what is committed by then; what is written is locked, and who comes second gives up."""
+    """Reads see the latest committed value. Writes take locks, and the second writer aborts."""
 
     def __init__(self, chance, lists):
         super().__init__(chance, lists)
@@ -96,7 +96,7 @@ class ReadCommitted(Store):
 
 
 class Sites(Store):
-    """Snapshots of one's own site, where what the other site committed arrives later: forks that are long."""
+    """Per-site snapshots in which the other site's commits arrive late, which allows long forks."""
 
     def __init__(self, chance, lists):
         super().__init__(chance, lists)
@@ -121,7 +121,7 @@ class Sites(Store):
 
 
 class Stale(Store):
-    """Who only reads gets an old snapshot: right, but for real time."""
+    """Read-only transactions get a stale snapshot: correct except for real-time order."""
 
     def begin(self, process):
         txn = super().begin(process)
@@ -139,7 +139,7 @@ class Forgetful(Store):
 
 
 class Twice(Store):
-    """What was committed is sometimes applied again, as after a retry."""
+    """Sometimes applies a commit twice, as after a retry."""
 
     def commit(self, txn):
         done = super().commit(txn)
@@ -162,7 +162,7 @@ class Torn(Store):
 
 
 class Dirty(Store):
-    """Writes are in place at once, whoever reads sees them, and an abort takes nothing back in time."""
+    """Writes are applied in place and visible at once; an abort does not roll them back in time."""
 
     def __init__(self, chance, lists):
         super().__init__(chance, lists)
@@ -182,7 +182,7 @@ class Dirty(Store):
 
 
 class Inventive(Store):
-    """A read sometimes returns what nobody wrote."""
+    """A read sometimes returns a value that was never written."""
 
     def seen(self, txn, key):
         there = super().seen(txn, key)
@@ -190,7 +190,7 @@ class Inventive(Store):
 
 
 class Hasty(Store):
-    """What a transaction is going to write is there for it from the beginning."""
+    """A transaction sees its own future writes."""
 
     def read(self, txn, key):
         later = [value for f, name, value in txn["steps"] if name == key and f != "r"]
@@ -217,10 +217,10 @@ class Reordered(Store):
 
 
 def entries(seed, store=Store, lists=True, transactions=8, processes=3, keys=3, longest=4, lost=0.1, most=10**9, values=10**9):
-    """What the clients of a store write down, as Jepsen does.
+    """The client history of a store, as Jepsen entries.
 
-    lost: the share of transactions of which nobody learns the end. most: a key that was written so often is replaced by a new one.
-    values: so many different ones are written to a key.
+    lost: the fraction of indeterminate transactions. most: a key is replaced by a new one after this many writes. values: the number of
+    distinct values written to a key.
     """
     chance = Random(seed)
     there, written = store(chance, lists), {}
@@ -266,5 +266,5 @@ def entries(seed, store=Store, lists=True, transactions=8, processes=3, keys=3, 
 
 
 def history(*args, **named) -> History:
-    """The same as a History."""
+    """`entries` as a History."""
     return of_entries(list(enumerate(entries(*args, **named))))

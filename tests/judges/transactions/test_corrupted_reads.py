@@ -34,7 +34,7 @@ def corrupt(entries, draw, lists):
 
 @pytest.mark.parametrize("tried", seeds(150, 5000, first=0))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
-def test_a_corrupted_read_is_judged_by_the_definitions_and_explained_truthfully(lists, tried):
+def test_corrupted_read_verdict_matches_oracle_and_explanation_holds(lists, tried):
     answers = Counter()
     for seed in tried:
         entries = stores.entries(seed, stores.Store, lists, 3 + seed % 3, processes=1 + seed % 3, keys=1 + seed % 2)

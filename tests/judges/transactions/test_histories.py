@@ -1,4 +1,4 @@
-"""Histories of transactions as people write them: what they mean, what is odd about them, and that a search has an end."""
+"""Handwritten transaction histories: semantics, edge cases and the search limit."""
 
 import json
 from random import Random
@@ -14,7 +14,7 @@ from tests.judges.transactions import stores
 
 
 def judged(*lines, initial=None):
-    """What is said of transactions one after the other: "r x 1, w y 2", in this order."""
+    """Check sequential transactions, each written like "r x 1, w y 2", in the order given."""
     entries = []
     for line in lines:
         steps = [[f, key, json.loads(value)] for f, key, value in (step.split(maxsplit=2) for step in line.split(", "))]
@@ -32,7 +32,7 @@ def names(found):
     return [anomaly.name for anomaly in found.anomalies]
 
 
-def test_an_anomaly_is_told_in_sentences():
+def test_anomaly_explanation_text():
     skew, = judged("r x null, w y 1", "r y null, w x 1").anomalies
     assert skew.template == (
         "At least two consecutive transactions in this cycle each missed a write by the next transaction, so no serial order exists.")
@@ -40,25 +40,25 @@ def test_an_anomaly_is_told_in_sentences():
         "T0 read null from x and did not see 1, which T1 wrote.", "T1 read null from y and did not see 1, which T0 wrote."]
 
 
-def test_a_read_before_ones_own_write_and_one_of_nothing_are_no_reads():
+def test_future_and_thin_air_reads_are_detected():
     assert names(judged("r x 1, w x 1")) == ["future-read"]
     assert names(judged("r x [1], append x 1")) == ["future-read"]
     assert names(judged("r x 3")) == ["thin-air-read"]
 
 
-def test_who_does_not_see_its_own_write_breaks_snapshots_and_of_weaker_levels_definitions_differ():
+def test_internal_anomaly_verdict_per_isolation_level():
     found = judged("w x 1", "w x 2, r x 1")
     assert names(found) == ["internal"]
     assert verdicts(found) == {"strict-serializable": "no", "serializable": "no", "snapshot-isolation": "no", "repeatable-read": "unknown",
                                "read-committed": "unknown", "read-uncommitted": "yes"}
 
 
-def test_registers_may_hold_something_at_first():
+def test_registers_can_have_initial_value():
     assert set(verdicts(judged("r x 0, w x 1", "r x 1", initial=0)).values()) == {"yes"}
     assert names(judged("r x 0, w x 1", "r x 1")) == ["thin-air-read"]
 
 
-def test_what_was_written_twice_is_judged_as_far_as_it_goes():
+def test_duplicate_writes_are_checked_where_decidable():
     found = judged("w x 1", "w x 1", "r x 1")
     assert set(verdicts(found).values()) == {"yes"}, "some order explains it, whoever was read"
     found = judged("r x 1, w y 1", "w x 1, r y null", "w x 1, r y null")
@@ -73,11 +73,11 @@ def test_what_was_written_twice_is_judged_as_far_as_it_goes():
     ("w x 1, append x 2", "{key} cannot be checked, because it has both writes and appends."),
     ("inc x 1, r x 1", "These operation types cannot be checked: {kinds}."),
 ])
-def test_what_is_no_register_and_no_list_is_not_judged(line, said):
+def test_only_registers_and_lists_are_checked(line, said):
     assert {verdict.template for verdict in judged(line).verdicts} == {said}
 
 
-def test_processes_and_beginnings_may_be_left_out():
+def test_processes_and_invocations_are_optional():
     paper = ('{:type :invoke :value [[:append x 1]]} {:type :ok :value [[:append x 1]]}'
              '{:type :invoke :value [[:r x nil]]} {:type :ok :value [[:r x nil]]}')
     history, = read(paper)
@@ -97,7 +97,7 @@ def test_a_round_trip_changes_no_verdict(seed):
         assert again.transactional and (verdicts(found), names(found)) == (verdicts(known), names(known))
 
 
-def test_a_search_that_finds_no_end_says_so():
+def test_exhausted_search_reports_unknown():
     entries = stores.entries(1, stores.Snapshots, lists=False, transactions=300, processes=20, keys=6, lost=0)
     ended = [completion | {"process": number} for number, completion in enumerate(entry for entry in entries if entry["type"] == "ok")]
     Random(1).shuffle(ended)
@@ -112,7 +112,7 @@ ODD = [None, True, -1, 2.5, "r", "x", "", [], {}, [None], ["r"], ["append", "x",
 
 
 @pytest.mark.parametrize("seed", range(300))
-def test_a_spoiled_history_is_judged_or_refused_in_a_sentence(seed):
+def test_corrupt_history_is_checked_or_raises_with_line_number(seed):
     chance = Random(seed)
     entries = json.loads(json.dumps(stores.entries(seed, chance.choice([stores.Store, stores.Dirty]), seed % 2 == 0, transactions=5)))
     for _ in range(chance.randint(1, 4)):
@@ -125,7 +125,7 @@ def test_a_spoiled_history_is_judged_or_refused_in_a_sentence(seed):
 
 
 def _spoil(chance, value):
-    """Replace, remove or double one thing somewhere inside."""
+    """Replace, remove or duplicate one nested element."""
     while True:
         inside = list(value.items()) if isinstance(value, dict) else list(enumerate(value))
         if not inside:

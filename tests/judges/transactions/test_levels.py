@@ -1,4 +1,4 @@
-"""Every isolation level says what its definition says, on small histories where all orders can be tried, and on known ones."""
+"""Each isolation level's verdict matches its definition, on histories small enough to try every order and on known histories."""
 
 import gzip
 import json
@@ -23,7 +23,7 @@ known = pytest.mark.skipif(not KNOWN.exists(), reason="the known histories are n
 
 
 def levels(judged):
-    """{model: verdict}; every name that was given must break what it is said to break."""
+    """{model: verdict}. Asserts that each reported anomaly violates the levels listed for it."""
     found = {verdict.model: verdict.verdict for verdict in judged.verdicts}
     assert all(found[model] == "no" for anomaly in judged.anomalies for model in VIOLATED_LEVELS[anomaly.name])
     return found
@@ -36,7 +36,7 @@ def names(judged):
 @pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(25, 500, first=0))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
-def test_every_level_holds_or_is_broken_as_its_definition_says(lists, tried):
+def test_isolation_verdicts_match_brute_force_oracle(lists, tried):
     answers = Counter()
     for seed in tried:
         for store in STORES:
@@ -52,7 +52,7 @@ def test_every_level_holds_or_is_broken_as_its_definition_says(lists, tried):
 
 @pytest.mark.parametrize("tried", seeds(25, 500, first=0))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
-def test_where_values_repeat_nothing_false_is_said_and_orders_are_still_found(lists, tried):
+def test_repeated_values_get_sound_verdicts_and_serial_orders(lists, tried):
     answers = Counter()
     for seed in tried:
         for store in (stores.Store, stores.Snapshots, stores.Wild):
@@ -87,13 +87,13 @@ def test_the_example_of_elles_paper_is_read_skew():
 
 
 @known
-def test_registers_whose_values_repeat_are_put_in_order():
+def test_knossos_multi_register_is_strict_serializable():
     found = read((KNOWN / "knossos" / "multi-register.edn").read_text(encoding="utf-8"))[0].history
     assert levels(judge(History(found.operations, initial=0)))["strict-serializable"] == "yes"
 
 
 @known
 @pytest.mark.proof
-def test_ten_thousand_transactions_that_are_all_entangled_are_judged():
+def test_huge_strongly_connected_component_is_checked():
     text = gzip.decompress((KNOWN / "elle" / "huge-scc.edn.gz").read_bytes()).decode()
     assert levels(judge(read(text)[0].history))["strict-serializable"] == "no"

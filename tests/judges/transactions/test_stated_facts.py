@@ -1,4 +1,4 @@
-"""Every fact that an explanation states is checked against the raw history: who ended before whom began, who read and wrote what."""
+"""Checks every fact in an anomaly's explanation against the raw history: real-time order, reads and writes."""
 
 import json
 import re
@@ -15,7 +15,7 @@ from tests.proof import seeds
 
 
 class Raw:
-    """One transaction, read from Jepsen's entries without the product's help."""
+    """One transaction, parsed from Jepsen entries without any product code."""
 
     def __init__(self, entries, begins):
         self.begins = begins
@@ -26,7 +26,7 @@ class Raw:
         return [value for f, name, value in self.steps if name == key and f != "r"]
 
     def reads(self, key):
-        """Each as a list of the values in it."""
+        """The reads of `key`, each as a list of values."""
         found = [value for f, name, value in self.steps if name == key and f == "r" and self.outcome == "ok"]
         return [value if isinstance(value, list) else [] if value is None else [value] for value in found]
 
@@ -38,7 +38,7 @@ class Raw:
 
 
 def shown_before(everybody, key, old, value):
-    """Whether some list that was read has `old`, and `value` not before it."""
+    """Whether some read returned a list that contains `old` without `value` before it."""
     return any(old in read and value not in read[:read.index(old)] for raw in everybody for read in raw.reads(key))
 
 
@@ -143,7 +143,7 @@ def holds(template, values, everybody):
 
 
 def check(entries):
-    """Assert every stated fact; the names of the anomalies."""
+    """Assert every stated fact and return the anomaly names."""
     everybody = [Raw(entries, place) for place, entry in enumerate(entries) if entry["type"] == "invoke"]
     anomalies = judge(of_entries(list(enumerate(entries)))).anomalies
     for anomaly in anomalies:
@@ -162,7 +162,7 @@ def check(entries):
 
 @pytest.mark.parametrize("tried", seeds(25, 600, first=0))
 @pytest.mark.parametrize("lists", [True, False], ids=["lists", "registers"])
-def test_what_an_explanation_states_is_true_of_the_history(lists, tried):
+def test_explanation_facts_match_raw_history(lists, tried):
     found = Counter()
     for seed in tried:
         for store in STORES:
@@ -171,7 +171,7 @@ def test_what_an_explanation_states_is_true_of_the_history(lists, tried):
 
 
 @pytest.mark.parametrize(("place", "name"), [(0, "Real-time read skew"), (2, "G-single-item-realtime")])
-def test_a_read_is_stale_only_if_it_began_after_the_write_that_it_missed(place, name):
+def test_read_is_stale_only_if_invoked_after_missed_write(place, name):
     entries = [{"type": kind, "process": process, "f": "txn", "value": [step]}
                for process, step in ((1, ["w", "a", 7]), (2, ["w", "b", 8])) for kind in ("invoke", "ok")]
     entries.insert(place, {"type": "invoke", "process": 0, "f": "txn", "value": [["r", "a", None], ["r", "b", None]]})

@@ -1,4 +1,4 @@
-"""A right store is silent, and one with a rule left out is caught by the name of what that rule prevents."""
+"""A correct store shows no anomalies; a store that omits a rule shows the anomaly that the rule prevents."""
 
 import pytest
 
@@ -18,7 +18,7 @@ TWINS = {
 
 @pytest.mark.parametrize("tried", seeds(30, 1000))
 @pytest.mark.parametrize("level", LEVELS)
-def test_a_store_keeps_the_level_that_it_is_made_for(level, tried):
+def test_store_satisfies_its_isolation_level(level, tried):
     for seed in tried:
         made = stores.history(seed, LEVELS[level], seed % 2 == 0, transactions=30, processes=5, keys=3)
         found = {verdict.model: verdict.verdict for verdict in judge(made).verdicts}
@@ -28,7 +28,7 @@ def test_a_store_keeps_the_level_that_it_is_made_for(level, tried):
 
 @pytest.mark.parametrize("tried", seeds(10, 300))
 @pytest.mark.parametrize("values", [2, 5, 20])
-def test_a_right_store_is_not_called_broken_where_values_repeat(values, tried):
+def test_repeated_values_cause_no_false_positives(values, tried):
     for seed in tried:
         made = stores.history(seed, stores.Store, seed % 2 == 0, transactions=100, processes=8, keys=3, most=100, values=values)
         judged = judge(made, steps=4000)
@@ -37,7 +37,7 @@ def test_a_right_store_is_not_called_broken_where_values_repeat(values, tried):
 
 @pytest.mark.quick_rows("G1b", "duplicate-elements", "incompatible-order", "thin-air-read", "future-read")
 @pytest.mark.parametrize("name", TWINS)
-def test_what_a_rule_prevents_is_found_where_it_is_left_out(name):
+def test_planted_bug_reports_expected_anomaly(name):
     found = []
     for seed in range(60):
         judged = judge(stores.history(seed, TWINS[name], transactions=20, processes=4, keys=3))

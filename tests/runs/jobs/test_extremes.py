@@ -30,7 +30,7 @@ def documents(system):
 
 @pytest.fixture
 def bounded(stack):
-    """The product, whose memory is checked after the test."""
+    """The running stack; its peak memory is checked after the test."""
     assert small_run_finishes(Visitor(stack))
     forget_peak(stack.pids()["web"])
     with Peaks(stack) as peaks:
@@ -47,7 +47,7 @@ def small(tmp_path_factory):
 
 
 def started(visitor, label, document):
-    """The path of a new run; None if it is refused in a sentence."""
+    """The path of a new run, or None if it is rejected with an error message."""
     status, body = response(visitor.post, "/api/runs/", {"document": document})
     if status == 200:
         return f"/api/runs/{body['id']}/"
@@ -56,7 +56,7 @@ def started(visitor, label, document):
 
 
 def stop(visitor, label, path, seconds):
-    """Let the run be computed for a while, cancel it, and open its page."""
+    """Let the run execute for a while, cancel it, and open its page."""
     wait_until(lambda: visitor.json(path)["state"] != "queued", what=f"the start of {label}", every_s=0.05)
     with suppress(AssertionError):
         wait_until(lambda: visitor.json(path)["state"] in FINAL, seconds, every_s=GLANCE_S)
@@ -75,7 +75,7 @@ def test_each_option_at_its_bounds(bounded, system, piece):
 
 
 @pytest.mark.parametrize("system", extremes.SYSTEMS)
-def test_many_options_at_their_bounds_while_somebody_else_computes_a_small_run(bounded, system):
+def test_many_extreme_options_do_not_starve_other_users(bounded, system):
     visitor = Visitor(bounded)
     paths = {seed: path for seed in range(DRAWN) if (path := started(visitor, seed, extremes.drawn(system, seed)))}
     assert small_run_finishes(Visitor(bounded))
@@ -92,7 +92,7 @@ def test_many_options_at_their_bounds_while_somebody_else_computes_a_small_run(b
 
 
 @pytest.mark.parametrize("system", extremes.SYSTEMS)
-def test_the_longest_run_that_is_admitted_ends_or_reaches_a_limit(small, system):
+def test_longest_admitted_run_finishes_or_hits_limit(small, system):
     visitor = Visitor(small)
     long = (extremes.drawn(system, seed) | {"duration_s": 86_400} for seed in range(DRAWN, 4 * DRAWN))
     with Peaks(small) as peaks:

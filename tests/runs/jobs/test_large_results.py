@@ -28,7 +28,7 @@ FILES = ("results.csv", "results.json", "results.parquet", "replications.csv", "
 
 
 @pytest.mark.parametrize("name", EXPERIMENTS)
-def test_the_web_server_stays_small_while_it_shows_a_large_experiment(stack, name):
+def test_web_server_memory_is_bounded_for_large_experiments(stack, name):
     visitor, web = Visitor(stack), stack.pids()["web"]
     forget_peak(web)
     path = f"/api/experiments/{visitor.post('/api/experiments/', EXPERIMENTS[name])['id']}/"

@@ -1,4 +1,4 @@
-"""Which long runs and steps may start, and what deferring them leaves behind."""
+"""Admission of long runs and steps, and the state after deferring them."""
 
 import pytest
 
@@ -24,7 +24,7 @@ def running(who, seed):
     return worker.take(service.create_run(DOCUMENT, who, seed).pk, f"task {seed}")
 
 
-def test_the_next_slot_goes_to_whoever_has_the_fewest_runs_being_computed(db, who, other, again, monkeypatch):
+def test_next_slot_goes_to_user_with_fewest_active_runs(db, who, other, again, monkeypatch):
     _busy, older, newer = running(who, 1), running(who, 2), running(other, 3)
     for run in (older, newer):
         long_runs.defer(run)
@@ -35,7 +35,7 @@ def test_the_next_slot_goes_to_whoever_has_the_fewest_runs_being_computed(db, wh
     assert [key for _task, key in again] == [str(run.pk) for run in (older, newer, older, newer)]
 
 
-def test_a_deferred_chunk_is_claimed_again_at_no_cost_in_attempts_and_waits_behind_long_runs(db, who, again):
+def test_deferred_chunk_keeps_attempt_count_and_queues_behind_long_runs(db, who, again):
     hunt = service.create_hunt(PROTOCOL, who, seeds=5, config=BUG)
     chunk = hunts.claim(hunt)
     assert not long_steps.must_wait(hunt)

@@ -1,4 +1,4 @@
-"""Who gets a web server's job processes. The processes are stand-ins."""
+"""How a web server allocates its job processes to clients. The processes are fakes."""
 
 from contextlib import ExitStack
 
@@ -15,7 +15,7 @@ class Process:
 
 
 def admitted(*claims):
-    """For each claim in turn, whether it gets a place at once while the earlier ones keep theirs."""
+    """For each claim in turn, whether it gets a slot immediately while the earlier ones hold theirs."""
     places, found = ProcessPool(4, Process), []
     with ExitStack() as held:
         for client, download in claims:
@@ -27,22 +27,22 @@ def admitted(*claims):
     return found
 
 
-def test_one_client_never_holds_every_place():
+def test_one_client_never_holds_all_slots():
     assert admitted(*[("a", False)] * 4, ("b", False), ("c", False)) == [True, True, True, False, True, False]
 
 
-def test_downloads_never_hold_every_place():
+def test_downloads_never_hold_all_slots():
     assert admitted(*[(name, True) for name in "abcd"], ("d", False)) == [True, True, True, False, True]
 
 
-def test_the_client_with_the_fewest_places_goes_first():
+def test_client_with_fewest_slots_goes_first():
     places = ProcessPool(4, Process)
     places._holding = [Claim("a", False), Claim("a", False), Claim("b", False)]
     places._waiting = [Claim(name, False) for name in "abcd"]
     assert places._next().client == "c"
 
 
-def test_a_client_that_leaves_stops_waiting():
+def test_disconnected_client_leaves_queue():
     def gone():
         raise ConnectionError
 
@@ -52,7 +52,7 @@ def test_a_client_that_leaves_stops_waiting():
     assert not places._waiting and not places._holding
 
 
-def test_one_idle_process_is_kept_and_one_that_has_ended_is_replaced():
+def test_one_idle_process_is_reused_and_dead_process_is_replaced():
     places = ProcessPool(4, Process)
     with places.process(Claim("a", False), int, 0) as first, places.process(Claim("a", False), int, 0) as second:
         pass

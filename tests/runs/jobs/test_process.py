@@ -39,7 +39,7 @@ def client():
     web_jobs.places.close()
 
 
-def test_a_request_s_jobs_share_a_process_until_one_reaches_the_memory_limit(client, settings):
+def test_request_jobs_share_process_until_memory_limit(client, settings):
     settings.DISTVIZ_MEMORY_MB = 300
     first = web_jobs.call(os.getpid)
     with translation.override("zh-hans"):
@@ -61,7 +61,7 @@ def test_outside_a_request_the_function_is_called_directly():
 
 
 @pytest.mark.proof
-def test_the_kernel_stops_small_allocations_below_the_limit(started, monkeypatch):
+def test_kernel_enforces_memory_limit_on_small_allocations(started, monkeypatch):
     monkeypatch.setattr(started, "_check", lambda _job, _deadline: None)
     peaks = []
     with pytest.raises(OutOfMemory):
@@ -77,7 +77,7 @@ def test_the_parent_enforces_the_memory_limit_where_the_kernel_does_not(started)
 
 
 @pytest.mark.proof
-def test_the_kernel_ends_a_job_that_holds_the_interpreter_when_its_time_is_up(started):
+def test_kernel_kills_job_holding_gil_at_time_limit(started):
     run(started, work.allocate, 1)
     with pytest.raises(OutOfTime):
         run(started, work.hold_the_interpreter, within=Limits(600, 0.2))
@@ -85,20 +85,20 @@ def test_the_kernel_ends_a_job_that_holds_the_interpreter_when_its_time_is_up(st
 
 
 @pytest.mark.proof
-def test_a_process_that_has_grown_returns_its_memory_after_the_job(started):
+def test_process_exits_after_job_if_its_memory_grew_too_much(started):
     assert run(started, work.allocate, 10) == started.pid and started.ready
     assert run(started, work.allocate, process.MAX_GROWTH_BYTES // limits.MB) == started.pid
     assert not started.ready and not alive(started.pid)
 
 
 @pytest.mark.proof
-def test_another_death_is_not_taken_for_a_limit(started):
+def test_other_exit_is_not_reported_as_limit(started):
     with pytest.raises(Died, match="exit code 3"):
         run(started, os._exit, 3)
 
 
 @pytest.mark.proof
-def test_a_job_ends_with_its_parent_even_while_it_holds_the_interpreter():
+def test_job_dies_with_parent_even_while_holding_gil():
     script = ("import django, os; django.setup(); from tests.runs.jobs.test_process import *; one = JobProcess()\n"
               "next(jobs := one.messages(Job(work.hold_the_interpreter, (), Limits(600, 600)), lambda: None))\n"
               "print(one.pid, flush=True); os.kill(os.getpid(), 9)")
@@ -108,7 +108,7 @@ def test_a_job_ends_with_its_parent_even_while_it_holds_the_interpreter():
 
 
 @pytest.mark.proof
-def test_a_download_ends_when_its_client_leaves_and_frees_its_place(client):
+def test_client_disconnect_ends_download_and_frees_slot(client):
     pid = web_jobs.call(os.getpid)
     numbers = web_jobs.stream(work.numbers)
     assert [next(numbers), next(numbers)] == [0, 1]
@@ -119,7 +119,7 @@ def test_a_download_ends_when_its_client_leaves_and_frees_its_place(client):
 
 
 @pytest.mark.proof
-def test_a_download_that_is_not_read_to_its_end_ends_with_its_request():
+def test_partly_read_download_ends_with_request():
     with serving(Client("somebody")):
         pid = web_jobs.call(os.getpid)
         numbers = web_jobs.stream(work.numbers)
@@ -127,7 +127,7 @@ def test_a_download_that_is_not_read_to_its_end_ends_with_its_request():
     assert not alive(pid) and not web_jobs.places._holding
 
 
-def test_a_shared_result_is_computed_again_when_the_first_client_leaves(monkeypatch):
+def test_single_flight_recomputes_if_first_client_disconnects(monkeypatch):
     outcomes = [ClientGone(), "result"]
 
     def call(_function):

@@ -1,4 +1,4 @@
-"""The running product, with a custom system whose server takes all memory or never returns once it has given out 100 numbers."""
+"""The running stack, with a custom system whose server exhausts memory or hangs after issuing 100 numbers."""
 
 import json
 import os
@@ -16,7 +16,7 @@ pytestmark = [pytest.mark.stack, pytest.mark.proof]
 
 MEMORY_MB, TASK_S, LEASE_S = 700, 20, 3
 LOGS, HEALTHY, GROWS, HANGS = 3, 4, 5, 10
-"""The number of clients chooses the fault. Each client draws 20 numbers a second."""
+"""The number of clients selects the fault. Each client requests 20 numbers per second."""
 
 FAULTS = f"""        self.last += 1
         if self.last == 100 and self.options.clients in ({GROWS}, {HANGS}):
@@ -51,7 +51,7 @@ def start(visitor, clients):
 
 
 def blocked(pids):
-    """Those that are inside `work.block`."""
+    """The pids that are inside `work.block`."""
     return [pid for pid in pids if alive(pid) and name_of(pid) == "blocked"]
 
 
@@ -63,11 +63,11 @@ def name_of(pid):
 
 
 def segments_before_the_fault(run, clients):
-    """The 100th number is drawn one network delay after this time."""
+    """The 100th number is issued one network delay after this time."""
     return (100 // clients - 1) * 50_000_000 // run["window_ns"]
 
 
-def test_a_run_that_takes_all_memory_ends_with_a_message_and_keeps_its_segments(own):
+def test_out_of_memory_run_reports_error_and_keeps_segments(own):
     visitor = Visitor(own)
     with Peaks(own) as peaks:
         run = ended(visitor, path := start(visitor, GROWS))
@@ -80,7 +80,7 @@ def test_a_run_that_takes_all_memory_ends_with_a_message_and_keeps_its_segments(
     assert small_run_finishes(visitor)
 
 
-def test_a_run_that_hangs_keeps_its_lease_and_one_process_until_its_time_is_up(own):
+def test_hung_run_keeps_lease_and_one_process_until_time_limit(own):
     visitor, holders = Visitor(own), set()
     path = start(visitor, HANGS)
     wait_until(lambda: holders.update(blocked(own.jobs())) or visitor.json(path)["state"] == "budget", every_s=0.2)
@@ -89,7 +89,7 @@ def test_a_run_that_hangs_keeps_its_lease_and_one_process_until_its_time_is_up(o
     assert len(holders) == 1 and not alive(holders.pop()) and not own.said(f"run {run['id']} was running with an expired lease")
 
 
-def test_long_runs_wait_for_a_slot_while_a_short_one_passes(own):
+def test_long_runs_queue_without_blocking_short_run(own):
     greedy, other = Visitor(own), Visitor(own)
     first = start(greedy, HANGS)
     [holder] = wait_until(lambda: blocked(own.jobs()))
@@ -120,14 +120,14 @@ def test_a_hunt_is_bounded_and_can_be_cancelled(own, clients, message):
         assert hunt["state"] == "budget" and hunt["error"].startswith(message)
 
 
-def test_the_log_of_a_job_reaches_the_operator(own):
+def test_job_logs_appear_in_server_output(own):
     visitor = Visitor(own)
     run = ended(visitor, start(visitor, LOGS))
     assert run["state"] == "done"
     wait_until(lambda: own.said("a line from the job"))
 
 
-def test_a_job_that_is_killed_from_outside_is_started_again(own):
+def test_externally_killed_job_is_restarted(own):
     visitor = Visitor(own)
     path = start(visitor, HANGS)
     [first] = wait_until(lambda: blocked(own.jobs()))
@@ -137,7 +137,7 @@ def test_a_job_that_is_killed_from_outside_is_started_again(own):
     wait_until(lambda: not blocked(own.jobs()), TASK_S / 2)
 
 
-def test_a_request_s_job_ends_when_its_client_leaves_and_others_are_served_meanwhile(own):
+def test_request_job_ends_on_disconnect_and_does_not_block_others(own):
     visitor, web = Visitor(own), own.pids()["web"]
     path = start(visitor, HANGS)
     with impatient(visitor, f"{path}why/?event=100000"), impatient(visitor, f"{path}why/?event=100001"):
@@ -148,7 +148,7 @@ def test_a_request_s_job_ends_when_its_client_leaves_and_others_are_served_meanw
     visitor.post(f"{path}cancel/", {})
 
 
-def test_a_challenge_whose_solution_takes_all_memory_is_refused(own):
+def test_challenge_with_out_of_memory_solution_is_rejected(own):
     challenge = {"format": "distviz-challenge/1", "title": "More clients", "scenario": document(HEALTHY),
                  "rules": {"options": [{"path": "clients", "title": "Clients", "least": 1, "most": 50}]},
                  "goals": [{"kind": "promise", "broken": True}], "solution": {"options": {"clients": GROWS}}}
@@ -156,7 +156,7 @@ def test_a_challenge_whose_solution_takes_all_memory_is_refused(own):
     assert status == 413 and body["error"].startswith("Memory limit reached"), body
 
 
-def test_every_export_comes_through_a_job_and_the_document_imports_again(own):
+def test_exports_work_through_jobs_and_document_reimports(own):
     visitor = Visitor(own)
     run = ended(visitor, path := start(visitor, HEALTHY))
     for name in ("messages.csv", "messages.json", "series.csv", "series.json", "history.edn", "shiviz.log", "chrome-trace.json"):

@@ -33,7 +33,7 @@ def ended(visitor, path):
 
 
 def small_run_finishes(visitor):
-    """Compute a small run that nobody has asked for before."""
+    """Whether a small run with a fresh seed finishes."""
     run = visitor.post("/api/runs/", {"document": SMALL, "seed": next(_seeds)})
     return ended(visitor, f"/api/runs/{run['id']}/")["state"] == "done"
 
@@ -54,7 +54,8 @@ def impatient(visitor, path):
 
 
 class Peaks:
-    """The most resident memory that the web server and any other process had, as the kernel counts it. Jobs are sampled as they live."""
+    """Peak resident memory of the web server and of the largest other process, as the kernel reports it. Jobs are sampled while they run.
+    """
 
     def __init__(self, stack):
         self._web, self._worker = stack.pids()["web"], stack.pids()["worker"]
@@ -77,5 +78,5 @@ class Peaks:
     def _sample(self):
         while not self._over.wait(0.2):
             for pid in children(self._web) | family(self._worker):
-                with suppress(OSError, IndexError):  # it has ended
+                with suppress(OSError, IndexError):  # the process has exited
                     self.jobs_mb = max(self.jobs_mb, peak_mb(pid))

@@ -15,7 +15,7 @@ KEPT = []
 
 
 def allocate(mb):
-    """Keep so many MB of resident memory."""
+    """Allocate and keep `mb` MB of resident memory."""
     KEPT.append(np.ones(mb * MB, np.uint8))
     return os.getpid()
 
@@ -42,7 +42,7 @@ def hold_the_interpreter():
 
 
 def block():
-    """Never return, and never let another thread run, like a compiled kernel. The process's name shows it."""
+    """Block forever while holding the GIL, like a compiled kernel. Sets the process name to show this."""
     Path("/proc/self/comm").write_text("blocked")
     while True:
         ctypes.PyDLL(None).pause()

@@ -32,7 +32,7 @@ class Generator:
         return {"law": law, "mean_ms": self.between(low_ms, high_ms)}
 
     def work(self, rate, cores):
-        """A time that keeps the cores 20 to 70 % busy, or up to 110 % in an exact diagram, where nothing else makes calls queue."""
+        """A service time for 20 to 70 % utilisation, or up to 110 % in an exact diagram, where nothing else makes calls queue."""
         full_ms = min(1000 * cores / rate, 40)
         return self.time(0.2 * full_ms, (1.1 if self.exact else 0.7) * full_ms)
 

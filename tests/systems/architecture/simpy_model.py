@@ -1,10 +1,10 @@
 """A reference implementation of architectures in SimPy, written from docs/systems/architecture.md and the option descriptions.
 
-It shares the option classes with the product, for their defaults, and nothing else. Times are whole nanoseconds. It has no faults,
-sagas, gateways, zones or threats, and its balancers use round robin.
+It shares only the option classes with the product, for their defaults. Times are integer nanoseconds. It has no faults, sagas, gateways,
+zones or threats, and its balancers use round robin.
 
-Each call has a `request` of its own: the key, the deadline, and whether the call is `over`, which the other branches of a failed
-`together` look at.
+Each call has its own `request`: the key, the deadline, and whether the call is `over`, which the other branches of a failed `together`
+check.
 """
 
 import random
@@ -24,7 +24,7 @@ QUEUE_CORES = 4
 
 
 class Pool:
-    """Cores, threads or deliveries, handed out in order of arrival. It integrates the number in use over time."""
+    """A FIFO pool of cores, threads or deliveries. It integrates the number in use over time."""
 
     def __init__(self, env, size):
         self.env, self.size, self.used, self.waiting, self.area = env, size or inf, 0, deque(), 0
@@ -300,7 +300,7 @@ class Model:
     # Results
 
     def figures(self, seconds):
-        """Run, and return the figures by the names that `differential.figures` gives to those of the product."""
+        """Run the model and return its figures under the same names as `differential.figures`."""
         self.env.run(round(seconds * S) + 1)
         count, latencies = self.count, self.latencies
         found = {"ok": len(latencies), "failed": count["failed"], "retries": count["retries"]}

@@ -1,4 +1,6 @@
-"""Advice works: in an overloaded random diagram, doubling the named bottleneck gets more work done than doubling anything else."""
+"""Bottleneck advice is correct: in an overloaded random diagram, doubling the reported bottleneck raises throughput more than doubling
+anything else.
+"""
 
 import random
 
@@ -11,7 +13,7 @@ pytestmark = pytest.mark.xdist_group("architecture")
 RATE, SECONDS = 100, 100
 CAPACITIES = ("cores", "threads", "connections", "limit", "at_once")
 NOISE, MATERIAL = 0.03, 0.1
-"""Shares of the throughput: by which two runs may differ at random, and a gain that is worth advising."""
+"""Fractions of the throughput: the random variation between two runs, and the smallest gain worth advising."""
 
 
 def component(dice, name, steps, capacity):
@@ -57,14 +59,15 @@ def doubled(config, number):
 
 
 def outcome(config, seed):
-    """(requests answered, or messages processed where there is a queue; the summary)."""
+    """(successful requests, or processed messages if there is a queue; the summary)."""
     found = go(built(config, seed, SECONDS, keep=False), SECONDS).summary()
     return found["queues"][0]["processed"] if found["queues"] else found["operations"]["ok"], found
 
 
 def regret(seed):
-    """How much more than the named bottleneck the best other component gains by being doubled, as a share; None without an overload,
-    or where two components are equally limiting, so that doubling either gains next to nothing."""
+    """The relative throughput gain from doubling the best other component, minus that from doubling the reported bottleneck. None if there
+    is no overload, or if two components are equally limiting, so that doubling either gains almost nothing.
+    """
     config = diagram(seed)
     done, found = outcome(config, seed)
     if done > 0.9 * RATE * SECONDS:

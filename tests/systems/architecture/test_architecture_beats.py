@@ -1,4 +1,4 @@
-"""Each beat of a built-in architecture is true at its own time, and each comparison shows the effect that its scenario describes."""
+"""Each beat of a built-in architecture holds at the time it is shown, and each comparison shows the effect that its scenario describes."""
 
 import pytest
 
@@ -11,19 +11,19 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 
 class Moment:
-    """A scenario at the time of a beat; `lately` gives the growth of a field over the time before it."""
+    """A scenario at the time of a beat; `lately` gives a field's increase over the preceding interval."""
 
     def __init__(self, key, beat, span_s):
         document = builtin()[f"architecture-{key}"]
         at_ns, playing = document.story("en")[beat]["at_ns"], prepare(document, keep=False)
         self._frames = []
         for until_ns in (max(0, at_ns - round(span_s * S)), at_ns):
-            playing.live(until_ns + 1)  # with the actions of that instant
+            playing.live(until_ns + 1)  # includes the actions at that instant
             self._frames.append({node["id"]: node for node in playing._simulation.keyframe()["nodes"]})
         self.summary = playing._simulation.summary()
 
     def now(self, name, field, frame=-1):
-        """Of an instance, or the sum over a component."""
+        """A field's value for an instance, or its sum over a component."""
         found = [node["fields"][field] for node in self._frames[frame].values() if name in (node["id"], node["role"])]
         assert found, name
         return sum(found)
@@ -81,11 +81,11 @@ CLAIMS = {
     ("false-payments", 1, 1): lambda at: "once" in at.violated(),
     ("bug-to-find", 1, 1): lambda at: at.summary["metrics"][0]["value"] > 0,
 }
-"""By (scenario, beat, the seconds before it that the claim looks at)."""
+"""Keyed by (scenario, beat, seconds before the beat that the claim covers)."""
 
 
 @pytest.mark.parametrize("claim", CLAIMS, ids=lambda claim: f"{claim[0]}-{claim[1]}")
-def test_a_beat_is_true_at_its_own_time(claim):
+def test_beat_claim_holds_at_its_time(claim):
     assert CLAIMS[claim](Moment(*claim))
 
 
@@ -115,5 +115,5 @@ COMPARISONS = {
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", COMPARISONS)
-def test_a_comparison_shows_what_its_scenario_says(key):
+def test_comparison_shows_the_described_effect(key):
     assert COMPARISONS[key](*lanes(key))

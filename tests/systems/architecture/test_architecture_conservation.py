@@ -66,7 +66,9 @@ def recount_components(summary, rows):
 
 
 def recount_messages(summary, rows, samples):
-    """A message is processed if its queue had a successful response for it in time, which a finished delivery shows by ending then."""
+    """A message counts as processed if its queue got a successful response in time, that is, if the delivery ended at the time of the
+    response.
+    """
     for queue in summary["queues"]:
         deliveries = [row for row in rows if row["endpoint"] == queue["name"] + ".(hands on)"]
         responses = {(row["request"], row["done_ns"]) for row in rows if row["caller"] == queue["name"] + "-0" and row["outcome"] == "ok"}
@@ -88,7 +90,7 @@ def resumed(rows, queue, deliveries):
 
 @pytest.mark.parametrize("some", seeds(1, 12))
 @pytest.mark.parametrize("name", DIAGRAMS)
-def test_the_summary_adds_up_whatever_breaks(name, some):
+def test_summary_matches_calls_under_faults(name, some):
     for seed in some:
         summary, rows, samples, levels, sent = finished(name, seed)
         recount_requests(summary, rows, sent)
@@ -100,7 +102,7 @@ def test_the_summary_adds_up_whatever_breaks(name, some):
         assert queued.tolist() == samples["waiting"].tolist()
 
 
-def test_queue_lengths_and_utilisation_of_every_sample_are_those_of_the_calls():
+def test_sampled_queue_lengths_and_utilisation_match_the_calls():
     """A call waits for a thread of app from its arrival until it begins. db is busy while it has any call, because it has one core."""
     store = {"kind": "store", "name": "db", "cores": 1, "read": at_rate(90)}
     run = go(built({"parts": [clients(100), service("app", None, "db", threads=3), store]}, seconds=SECONDS), SECONDS)

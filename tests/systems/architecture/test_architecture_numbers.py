@@ -10,7 +10,7 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def mean_ms(config, seconds, seeds=8):
-    """The interval of the mean latency over some seeds."""
+    """The confidence interval of the mean latency over several seeds."""
     found = []
     for seed in range(1, seeds + 1):
         run = go(built(config, seed, seconds, keep=False, warm_up_s=seconds // 10), seconds)
@@ -29,7 +29,7 @@ def behind_a_cache(rate_per_s, rates, hit_share):
 @pytest.mark.proof
 @pytest.mark.parametrize(("rate_per_s", "rates", "hit_share", "seconds", "theory"), [
     (800, (2000, 250, 300), 0.8, 400, 4.484), (800, (2000, 250, 300), 0.7, 2000, 35.83), (300, (1000, 400, 400), 0.0, 1000, 21.43)])
-def test_queues_in_a_row_are_as_long_as_theory_says(rate_per_s, rates, hit_share, seconds, theory):
+def test_tandem_queue_latency_matches_theory(rate_per_s, rates, hit_share, seconds, theory):
     found = mean_ms(behind_a_cache(rate_per_s, rates, hit_share), seconds)
     assert found.low < theory < found.high or found.mean == pytest.approx(theory, rel=0.03)
 
@@ -50,14 +50,14 @@ def test_retries_multiply_from_layer_to_layer(count, tries, errors, calls):
 
 
 @pytest.mark.parametrize(("tokens", "retries"), [(10, 4), (20, 8)])
-def test_a_budget_ends_retries_when_half_of_its_tokens_are_gone(tokens, retries):
+def test_retry_budget_stops_retries_at_half_its_tokens(tokens, retries):
     run = go(built({"parts": [clients(10), service("dead", errors=1.0)],
                     "links": [link("clients", "dead", tries=5, budget=tokens, backoff_ms=1)]}), 20)
     assert run.summary()["metrics"][0]["value"] == retries
 
 
 def after_a_stop(budget):
-    """The share of the requests that succeed long after a service was paused for 20 s."""
+    """The success rate long after a service was paused for 20 s."""
     config = {"parts": [clients(70), service("one", at_rate(100))],
               "links": [link("clients", "one", tries=3, timeout_ms=500, backoff_ms=100, budget=budget)]}
     run = go(built(config, seconds=300), 200, (60, "pause", "one-0"), (80, "resume", "one-0"))
@@ -66,15 +66,15 @@ def after_a_stop(budget):
 
 
 @pytest.mark.proof
-def test_a_storm_of_retries_outlives_its_cause_unless_there_is_a_budget():
+def test_retry_storm_outlasts_its_cause_without_a_retry_budget():
     assert after_a_stop(budget=0) < 0.05
     assert after_a_stop(budget=10) > 0.95
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("shared", "fetched"), [(False, 100), (True, 1)])
-def test_a_hot_key_reaches_the_origin_as_often_as_it_is_asked_for_meanwhile(shared, fetched):
-    """500 a second for 200 ms."""
+def test_cache_stampede_size_with_and_without_single_flight(shared, fetched):
+    """500 requests a second during a 200 ms fetch."""
     config = {"parts": [clients(500, things=1), {"kind": "cache", "target": "origin", "ttl_s": None, "shared": shared,
                                                  "work": constant(0.001)},
                         service("origin", constant(200), cores=1000)], "links": chain(["clients", "cache", "origin"])}
@@ -86,7 +86,7 @@ def test_a_hot_key_reaches_the_origin_as_often_as_it_is_asked_for_meanwhile(shar
     assert sum(counts) / len(counts) == pytest.approx(fetched, rel=0.08)
 
 
-def test_a_message_that_comes_round_again_meets_another_chance():
+def test_requeued_message_gets_a_fresh_random_draw():
     """Half of the consumed messages cause another one: two for each request, and no request loops forever."""
     consumer = {"kind": "service", "name": "consumer", "endpoints": [
         {"steps": [{"do": "work", "time": constant(1)}, {"do": "call", "part": "topic", "endpoint": "put", "share": 0.5}]}]}
@@ -95,7 +95,7 @@ def test_a_message_that_comes_round_again_meets_another_chance():
     assert answered(run, "consumer") / answered(run, "clients") == pytest.approx(2, rel=0.05)
 
 
-def test_a_zone_fails_with_all_that_stands_in_it():
+def test_zone_failure_stops_all_its_instances():
     config = {"parts": [clients(50), service("app", constant(1), "store", instances=3, cores=4), {"kind": "store", "instances": 3}],
               "links": chain(["clients", "app", "store"]), "zones": {"count": 3}}
     run = go(built(config, seconds=20), 10, (5, "zone_fails", "", {"zone": 2}))
@@ -108,14 +108,14 @@ def test_a_zone_fails_with_all_that_stands_in_it():
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("passed_over", "failed"), [(True, 0), (False, 1000)])
-def test_a_cache_that_is_down_is_passed_over_unless_it_must_not_be(passed_over, failed):
+def test_crashed_cache_is_bypassed_unless_bypass_is_disabled(passed_over, failed):
     config = {"parts": [clients(100), service("app", constant(1), "cache", cores=4),
                         {"kind": "cache", "target": "store", "passed_over": passed_over}, {"kind": "store"}], "links": []}
     run = go(built(config, seconds=20), 20, (10, "crash", "cache-0"))
     assert run.summary()["operations"]["fail"] == pytest.approx(failed, rel=0.1)
 
 
-def test_clients_that_wait_for_answers_send_as_often_as_thinking_and_waiting_allow():
+def test_closed_loop_clients_obey_the_interactive_response_time_law():
     """The interactive response time law: throughput = clients / (think time + latency)."""
     clients_ = {"kind": "clients", "arrivals": {"law": "closed", "clients": 20, "think_ms": 100}}
     run = go(built({"parts": [clients_, service("app", at_rate(250))], "links": []}, seconds=200), 200)
@@ -125,7 +125,7 @@ def test_clients_that_wait_for_answers_send_as_often_as_thinking_and_waiting_all
         run.apply(Action(run.now_ns, "rate", "", {"factor": 2.0}))
 
 
-def test_a_drawn_rate_is_followed_and_doubled():
+def test_rate_curve_is_followed_and_scaled():
     arrivals = {"law": "curve", "shape": "linear", "points": [[0, 100], [10, 300], [20, 0]]}
     run = built({"parts": [{"kind": "clients", "arrivals": arrivals}, service("app", constant(0.1))], "links": []}, seconds=20)
     counts = [go(run, until).summary()["operations"]["ok"] for until in (5, 10)]
@@ -134,12 +134,12 @@ def test_a_drawn_rate_is_followed_and_doubled():
 
 
 @pytest.mark.parametrize(("hit_share", "stable"), [(0.67, False), (0.71, True)])
-def test_below_eleven_sixteenths_of_hits_the_service_cannot_keep_up(hit_share, stable):
+def test_service_is_unstable_below_hit_ratio_of_eleven_sixteenths(hit_share, stable):
     assert go(built(behind_a_cache(800, (2000, 250, 300), hit_share), seconds=300, keep=False), 300).summary()["stable"] == stable
 
 
 @pytest.mark.parametrize(("failures", "successes"), [(6, 11), (20, 51)])
-def test_a_budget_is_above_its_half_again_after_so_many_successes(failures, successes):
+def test_retry_budget_refills_past_half_after_enough_successes(failures, successes):
     """One call a second."""
     config = {"parts": [clients(1, arrivals={"law": "deterministic", "rate_per_s": 1}), service("app")], "detection_ms": 0,
               "links": [link("clients", "app", budget=10)]}

@@ -1,4 +1,4 @@
-"""Each protective feature and each preset against the fault that it exists for, and options at their ties and extremes.
+"""Each protective feature and each preset against the fault that it targets, and options at ties and extreme values.
 
 Arrivals are evenly spaced and times constant, so every expected figure follows from the options by arithmetic. Gateways, outboxes,
 reserved concurrency and threats have such tests in their own files.
@@ -55,7 +55,7 @@ def gateway(**more):
 
 
 def run(seconds, parts, *actions, links=(), **options):
-    """The figures of a run by flat names. Clients have no timeout unless `links` gives them one."""
+    """The figures of a run as a flat dictionary. Clients have no timeout unless `links` gives them one."""
     first = next(part.get("name", part["kind"]) for part in parts if part["kind"] != "clients")
     links = {(each["source"], each["target"]): each for each in (link("clients", first), *links)}
     config = {"parts": parts, "links": list(links.values()), **options}
@@ -152,15 +152,15 @@ def test_a_protection_changes_the_outcome_of_its_fault(case):
     assert {name: (found[0][name], found[1][name]) for name in expected} == expected
 
 
-# preset: (calls answered of a spike of 1,200 that take 2 s each, seconds until a hanging call times out, idle seconds until it is cold)
+# preset: (successes in a spike of 1,200 calls of 2 s each, seconds until a hanging call times out, keep-alive in seconds)
 PRESET_OUTCOMES = {"aws_lambda": (1000, 3, 600), "google_functions": (500, 60, 900), "azure_functions": (1200, 300, 600),
                    "azure_functions_queue": (1200, 300, 600)}
 
 
 @pytest.mark.quick_rows("aws_lambda")
 @pytest.mark.parametrize("preset", PRESETS, ids=lambda preset: preset.key)
-def test_a_preset_meets_a_spike_a_call_that_hangs_and_idleness(preset):
-    """Google's 100 environments begin five rounds within the 10 s that a call may wait."""
+def test_preset_under_spike_hanging_call_and_idle_time(preset):
+    """Google's 100 environments start five batches of calls within the 10 s that a call may be queued."""
     answered, timeout_s, keep_alive_s = PRESET_OUTCOMES[preset.key]
     spike = run(200, [users(10_000), function(pause(2000), **preset.config)], (0.12005, "rate", "", {"factor": 0}))
     assert (spike["ok"], spike["fail"]) == (answered, 1200 - answered)
@@ -172,7 +172,7 @@ def test_a_preset_meets_a_spike_a_call_that_hangs_and_idleness(preset):
     assert [found["app_cold"] for found in idle] == [0.5, 1]
 
 
-def test_every_preset_has_its_outcomes():
+def test_every_preset_has_expectations():
     assert set(PRESET_OUTCOMES) == {preset.key for preset in PRESETS}
 
 
@@ -237,7 +237,7 @@ EDGES = {
 
 
 @pytest.mark.parametrize("case", EDGES)
-def test_a_tie_or_an_extreme_has_its_documented_outcome(case):
+def test_edge_case_has_its_documented_outcome(case):
     simulate, expected = EDGES[case]
     found = simulate()
     assert {name: found[name] for name in expected} == expected

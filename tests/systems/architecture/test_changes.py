@@ -27,7 +27,7 @@ def lookup(**more):
                   "config": {"parts": parts, "links": links}, **more})
 
 
-def test_a_cache_that_dies_costs_those_who_asked_it_and_nobody_else():
+def test_cache_crash_fails_only_requests_that_use_the_cache():
     crash = Action(20 * S, "crash", "memory-0", {})
     found = measure_effect(lookup(), 3, [crash], {})
     (page, order), (page_without, order_without) = found["after"]["requests"], found["before"]["requests"]
@@ -39,7 +39,7 @@ def test_a_cache_that_dies_costs_those_who_asked_it_and_nobody_else():
     assert (found["disturbed"], found["recovered_ns"]) == (True, None)
 
 
-def test_an_empty_cache_costs_time_until_it_is_full_again():
+def test_cache_flush_raises_latency_until_it_refills():
     found = measure_effect(lookup(), 3, [Action(20 * S, "flush", "", {})], {})
     (page, _order), (page_without, _same) = found["after"]["requests"], found["before"]["requests"]
     assert page["ok"] == page_without["ok"]
@@ -50,7 +50,7 @@ def test_an_empty_cache_costs_time_until_it_is_full_again():
 
 
 @pytest.mark.proof
-def test_what_failed_more_is_what_the_whole_runs_differ_by():
+def test_extra_failures_match_full_run_difference():
     crash = Action(20 * S, "crash", "orders-0", {})
     parent, branch = simulate(lookup()), simulate(lookup(), journal=[crash])
     found = measure_effect(lookup(), 3, [crash], {})

@@ -1,6 +1,6 @@
 """Diagrams with seeded random parameters against the closed forms of queueing theory.
 
-Each family returns a diagram and the figures that theory gives for it, by the names of `differential.figures`, or as a ratio of two.
+Each family returns a diagram and its theoretical figures, keyed by a name from `differential.figures` or a ratio of two such names.
 """
 
 import random
@@ -61,7 +61,7 @@ def mmck(rng):
 
 
 def erlang_b(rng):
-    """The loss does not depend on the distribution of the work, nor on what kind of pool it is."""
+    """The blocking probability depends on neither the service time distribution nor the kind of pool."""
     size = rng.randint(2, 10)
     load = size * rng.uniform(0.9, 1.5)
     time, lost = rng.choice([at_rate(RATE / load), constant(1000 * load / RATE)]), occupancy(load, size, size)[-1]
@@ -71,7 +71,7 @@ def erlang_b(rng):
 
 
 def mg1(rng):
-    """Pollaczek and Khinchine, with two groups of clients and a delay in each direction."""
+    """The Pollaczek-Khinchine formula, with two client groups and a delay in each direction."""
     busy, delay = rng.uniform(0.3, 0.6), {"law": "exponential", "minimum_ms": 1, "mean_ms": 2}
     law, scv = rng.choice([({"law": "deterministic"}, 0), ({"law": "erlang", "stages": 3}, 1 / 3),
                            ({"law": "hyperexponential", "scv": 2}, 2)])

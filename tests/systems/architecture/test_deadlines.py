@@ -1,4 +1,4 @@
-"""Work that is running at its client's deadline is cancelled, wherever it runs, unless the scenario says otherwise."""
+"""Work still running at its client's deadline is cancelled in every kind of component, unless the scenario disables cancellation."""
 
 import pytest
 
@@ -29,7 +29,7 @@ def test_the_backend_works_until_the_deadline(kind, finishes, busy_s, answered):
     assert (back["answered"], back["failed"]) == (answered, 10 - answered)
 
 
-def test_a_pause_gives_up_its_thread_at_the_deadline():
+def test_pause_releases_its_thread_at_the_deadline():
     run = behind_a_front({"kind": "service", "name": "back", "threads": 1, "endpoints": [{"steps": [{"do": "pause", "time": LONG}]}]})
     assert [int(go(run, until).state.nodes["free_threads"][-1]) for until in (1.199, 1.2)] == [0, 1]
 
@@ -41,7 +41,7 @@ def test_no_call_is_sent_after_the_deadline():
     assert [(part["answered"], part["failed"]) for part in go(built({"parts": parts}), 10.9).summary()["parts"][2:]] == [(0, 10), (0, 0)]
 
 
-def test_work_that_ends_exactly_at_the_deadline_is_done():
+def test_work_ending_exactly_at_the_deadline_succeeds():
     assert go(behind_a_front(service("back", constant(50))), 1.9).summary()["parts"][-1]["answered"] == 1
 
 

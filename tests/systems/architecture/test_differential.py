@@ -15,13 +15,13 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 
 @pytest.mark.parametrize("some", seeds(12, 200, pieces=4))
-def test_a_diagram_without_randomness_agrees_exactly(some):
+def test_deterministic_diagram_matches_simpy_exactly(some):
     assert {seed: found for seed in some if (found := exact_differences(diagram(seed, exact=True)))} == {}
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize("seed", range(1, 19))
-def test_a_random_diagram_agrees_within_its_standard_errors(seed):
+def test_random_diagram_matches_simpy_statistically(seed):
     assert statistical_differences(diagram(seed)) == {}
 
 
@@ -52,7 +52,7 @@ class NoJitter(Model):
 
 
 class CorrelatedErrors(Model):
-    """Attempts that have the same key and come in the same second share their draw."""
+    """Attempts with the same key in the same second share one random draw."""
 
     def fails(self, endpoint, request):
         return hash((request.key, self.env.now // 10**9, endpoint.errors)) % 1009 < 1009 * endpoint.errors

@@ -1,4 +1,4 @@
-"""Calls that ought to be independent are: attempts in several layers, groups of clients, and different paths to one endpoint."""
+"""Random draws are independent across attempts in several layers, client groups, and different paths to one endpoint."""
 
 from itertools import pairwise
 from math import sqrt
@@ -52,7 +52,7 @@ def test_each_attempt_draws_its_own_delays():
 
 
 def test_four_paths_to_one_endpoint_fail_independently():
-    """The first call of the second service and the second call of the first must not be taken for each other."""
+    """The second service's first call and the first service's second call must not share a random stream."""
     assert_fails_with(1 - 0.8**4, {"parts": [clients(200), service("front", None, "left", "right"), service("left", None, "api", "api"),
                                              service("right", None, "api", "api"), service("api", errors=0.2)]})
 
@@ -74,15 +74,15 @@ def test_groups_of_clients_draw_independently():
         assert np.abs(correlations[np.triu_indices(3, 1)]).max() < 4 / sqrt(1900)
 
 
-def test_users_of_different_groups_are_different_users():
-    """One group only writes and the other only reads, so nobody can fail to read their own write."""
+def test_client_groups_do_not_share_user_identities():
+    """One group only writes and the other only reads, so read-your-writes cannot be violated."""
     groups = [clients(50, name=endpoint + "rs", people=5, things=1, asks=[{"part": "store", "endpoint": endpoint}])
               for endpoint in ("write", "read")]
     store = {"kind": "store", "instances": 3, "reads": "any", "lag": constant(200)}
     assert go(built({"parts": [*groups, store]}, seconds=5), 5).summary()["breaches"] == []
 
 
-def test_a_cookie_belongs_to_a_user_of_one_group():
+def test_sticky_cookie_is_per_user_and_group():
     groups = [clients(50, name=name, people=1) for name in ("a", "b")]
     balancer = {"kind": "balancer", "target": "app", "strategy": {"name": "sticky_cookie", "first": "round_robin"}}
     run = go(built({"parts": [*groups, balancer, service("app", instances=2)]}, seconds=5), 5)
@@ -90,7 +90,7 @@ def test_a_cookie_belongs_to_a_user_of_one_group():
 
 
 @pytest.mark.parametrize(("options", "low", "high"), [({}, 0.0, 1.0), ({"grpc_jitter": True}, 0.8, 1.2)], ids=["full", "grpc"])
-def test_the_pause_before_a_retry_is_uniform_in_its_range(options, low, high):
+def test_backoff_jitter_is_uniform_in_its_range(options, low, high):
     """Back-offs of 100, 200 and, at the limit, 300 ms."""
     retried = link("clients", "api", tries=4, backoff_ms=100, backoff_most_ms=300, **options)
     found = calls({"parts": [clients(100), service("api", errors=1.0)], "links": [retried]}, 20)

@@ -20,7 +20,7 @@ def document(config: dict, duration_s: float = REQUESTS, **more):
 
 
 def calls_of_a_request(config: dict) -> float:
-    """Without the request itself."""
+    """The estimated calls per request, excluding the request itself."""
     return expected_work(document(config), [], {}) / EVENTS_PER_CALL / REQUESTS - 1
 
 
@@ -44,7 +44,7 @@ CASES = {
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_calls_of_a_request(case):
+def test_calls_per_request(case):
     config, calls = CASES[case]
     assert calls_of_a_request(config) == pytest.approx(calls, rel=0.01)
 
@@ -54,14 +54,14 @@ def test_a_saturated_layer_passes_on_only_what_it_serves():
     assert calls_of_a_request(config) * REQUESTS < 8 * 16 * 100 * REQUESTS
 
 
-def test_a_deadline_ends_the_repeats():
+def test_deadline_limits_repeated_calls():
     config = chain(3, lambda following: [{**WORK, "do": "pause"}, call(following, times=1000)], link={"timeout_ms": None})
     patient = calls_of_a_request(config)
     config["parts"][0]["patience_ms"] = 100
     assert calls_of_a_request(config) == pytest.approx(patient / 100, rel=0.2)
 
 
-def test_two_hops_through_queues_to_the_same_service_are_no_loop():
+def test_queue_hops_back_to_the_same_service_are_not_a_loop():
     endpoints = [{"name": f"step{hop}", "steps": [call(f"queue{hop}")] if hop < 3 else []} for hop in range(4)]
     queues = [{"kind": "queue", "name": f"queue{hop}", "target": "app", "endpoint": f"step{hop + 1}"} for hop in range(3)]
     assert calls_of_a_request({"parts": [clients(), {"kind": "service", "name": "app", "endpoints": endpoints}, *queues]}) == 1 + 3 * 3
@@ -82,7 +82,7 @@ def test_built_in_diagrams_have_about_the_estimated_events(key):
 
 @pytest.mark.quick_rows("replayed")
 @pytest.mark.parametrize("threat", ["replayed", "stolen", "forged"])
-def test_a_threat_may_take_no_time(threat):
+def test_threat_with_zero_delay_runs(threat):
     config = every_kind()
     options = {"replayed": {"after_s": 0, "share": 1}, "stolen": {"refresh_ms": 0}, "forged": {"check_ms": 1e-6, "authenticated": True}}
     config["threats"][threat] = config["threats"].get(threat, {}) | options[threat]
@@ -90,14 +90,14 @@ def test_a_threat_may_take_no_time(threat):
 
 
 @pytest.mark.proof
-def test_a_compensation_that_fails_at_once_without_back_off_ends_in_a_sentence():
+def test_failing_compensation_without_backoff_raises_stall_error():
     config = chain(2, lambda following: [{"do": "saga", "steps": [{"part": following, "undo": "get"}]}], 1, {"backoff_ms": 0})
     with pytest.raises(Mistake, match="Simulated time stalled at"):
         list(prepare(document(config)).segments())
 
 
 @pytest.mark.proof
-def test_closed_loop_clients_of_a_crashed_service_end_in_a_sentence():
+def test_closed_loop_clients_of_crashed_service_raise_stall_error():
     config = {"parts": [clients(arrivals={"law": "closed", "clients": 2, "think_ms": 0}), service("app", WORK)]}
     with pytest.raises(Mistake, match="Simulated time stalled at"):
         list(prepare(document(config, actions=[{"at_ns": 10**9, "kind": "crash", "target": "app-0"}])).segments())

@@ -31,19 +31,19 @@ def attempts(run):
             if kind == 0 and dst == function]
 
 
-def test_an_event_that_fails_is_tried_after_one_and_two_minutes_and_is_then_a_dead_letter():
+def test_failed_event_is_retried_after_1_and_2_minutes_then_dead_lettered():
     run = go(built(events(1, 1.0, "deterministic"), seconds=400), 400, (1.5, "rate", "", {"factor": 0.0}))  # after the first request
     assert attempts(run) == [1, 61, 181] and dead(run) == 1
     assert next(node["fields"]["dead_letters"] for node in run.keyframe()["nodes"] if node["id"] == "queue-0") == 1
 
 
-def test_as_many_are_dead_letters_as_fail_three_times():
+def test_dead_letter_rate_is_error_rate_cubed():
     run = go(built(events(20, 0.5), seconds=2000, keep=False), 2000, (1500, "rate", "", {"factor": 0.0}))
     assert dead(run) / run.summary()["operations"]["ok"] == pytest.approx(1 / 8, rel=0.05)
 
 
-def test_an_event_that_is_refused_is_tried_ever_later_and_for_six_hours():
-    """Another call arrived a little earlier, and occupies the only environment."""
+def test_throttled_event_is_retried_with_backoff_for_six_hours():
+    """Another call arrives slightly earlier and occupies the only environment."""
     config = events(1, 0.0, "deterministic", limit=1, steps=[{"do": "pause", "time": constant(80_000_000)}])
     holder = clients(1, name="holder", asks=[{"part": "function"}])
     holder["arrivals"]["law"] = "deterministic"
@@ -56,14 +56,14 @@ def test_an_event_that_is_refused_is_tried_ever_later_and_for_six_hours():
     assert dead(run) == 1 and 21_300 < found[-1] <= 21_601
 
 
-def test_a_burst_is_worked_off_where_calls_would_have_been_refused():
+def test_event_queue_absorbs_a_burst_despite_throttling():
     run = go(built(events(100, limit=5), seconds=600, keep=False), 600, (10, "rate", "", {"factor": 0.0}))
     assert run.state.pools["refused"][0] > 0 == dead(run)
     assert run.state.pools["warm"][0] + run.state.pools["cold"][0] == run.summary()["operations"]["ok"]
 
 
 @pytest.mark.parametrize(("faulty", "broken"), [("none", []), ("forgets_what_it_did", ["once"])])
-def test_an_event_that_comes_twice_is_paid_twice_unless_it_is_remembered(faulty, broken):
+def test_duplicate_event_is_charged_twice_without_idempotency(faulty, broken):
     config = events(100, queue={"twice_share": 0.1}) | {"faulty": faulty}
     config["parts"][-1]["endpoints"][0]["deed"] = "payment"
     run = go(built(config, seconds=110, keep=False), 110, (100, "rate", "", {"factor": 0.0}))

@@ -1,4 +1,4 @@
-"""Experiments with architectures: the loads and sizes that they find are those of theory, on the same traffic in every cell."""
+"""Experiments on architectures find the loads and sizes that theory predicts, and use the same traffic in every cell."""
 
 from math import exp, factorial
 
@@ -47,7 +47,7 @@ def largest_load(rate, cores, after, share=0.01):
     return low
 
 
-def test_the_largest_load_that_keeps_the_objective_is_that_of_theory():
+def test_highest_load_meeting_the_slo_matches_theory():
     theory = largest_load(100, 3, 0.06)
     tried = [round(share * theory, 3) for share in (0.8, 0.95, 1.05, 1.2)]
     document = tills(seconds=200, cores=3)
@@ -62,7 +62,7 @@ def test_the_largest_load_that_keeps_the_objective_is_that_of_theory():
 
 
 @pytest.mark.proof
-def test_a_search_ends_at_the_largest_load_of_theory():
+def test_sizing_finds_the_theoretical_maximum_load():
     theory = largest_load(100, 3, 0.06)
     document = tills(seconds=100, cores=3)
     plan, (size,) = sized(document, sizing={"servers": LOAD, "low": 150, "high": 300})
@@ -71,7 +71,7 @@ def test_a_search_ends_at_the_largest_load_of_theory():
 
 
 @pytest.mark.proof
-def test_the_smallest_number_of_instances_is_the_first_that_keeps_the_objective():
+def test_sizing_finds_the_fewest_instances_that_meet_the_slo():
     document = tills(250)
     plan, cells = grid(document, axes=[{"path": TILLS, "values": [2, 3, 4, 5, 6, 7]}], seeds=10)
     met = [cell["facts"]["within"]["mean"] >= 0.99 for cell in cells]
@@ -95,14 +95,14 @@ def test_every_cell_gets_the_same_requests():
     assert lower == "b", "the fewest connections answer sooner than each in turn"
 
 
-def test_a_part_that_gets_too_much_is_named():
+def test_overloaded_component_is_reported():
     names = ["clients", "front", "back"]
     parts = [clients(120), service("front", constant(1), "back"), service("back", at_rate(100))]
     found, _tail = record(scenario(parts, chain(names), 30), 1, 0, {})
     assert (found["stable"], found["values"]["part"]) == (False, "back")
 
 
-def test_attackers_are_not_asked_whether_they_are_content():
+def test_attacker_requests_are_excluded_from_results():
     mob = clients(50, name="mob", hostile=True, patience_ms=1)
     parts, links = [clients(20), mob, service("app", constant(5), cores=4)], [link("clients", "app"), link("mob", "app")]
     found, _tail = record(scenario(parts, links), 1, 0, {})
@@ -110,7 +110,7 @@ def test_attackers_are_not_asked_whether_they_are_content():
     assert found["sent"] == pytest.approx(20 * 60, rel=0.1)
 
 
-def test_it_costs_what_its_instances_cost_and_each_kind_of_request_is_told_apart():
+def test_record_has_instance_cost_and_latency_per_request_type():
     quick, slow = [{"name": name, "steps": [{"do": "work", "time": constant(ms)}]} for name, ms in (("quick", 1), ("slow", 30))]
     app = {"kind": "service", "name": "app", "instances": 3, "cores": 8, "price": 0.5, "endpoints": [quick, slow]}
     asks = [{"part": "app", "endpoint": name} for name in ("quick", "slow")]

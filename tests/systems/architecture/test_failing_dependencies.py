@@ -1,4 +1,4 @@
-"""A component that is too slow for its callers' timeouts, or returns errors, is named instead of the pool that fills because of it."""
+"""A component that exceeds its callers' timeouts or returns errors is reported as the cause, instead of the pool that it fills."""
 
 import random
 import re
@@ -54,7 +54,7 @@ CASES = {
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_the_sentence_names_the_cause(case):
+def test_diagnosis_names_the_cause(case):
     config, pattern = CASES[case]
     found = summary(config, seconds=20)
     assert re.fullmatch(pattern, found["bottleneck_sentence"])
@@ -79,7 +79,7 @@ ORIGINS = {
 
 
 @pytest.mark.parametrize("case", ORIGINS)
-def test_failures_are_traced_to_where_they_arose(case):
+def test_failures_are_traced_to_their_origin(case):
     config, actions, sentence = ORIGINS[case]
     found = summary(config, *actions, seconds=20)
     assert not found["served"] and found.get("failures") == sentence
@@ -92,21 +92,21 @@ def test_every_failed_request_and_dead_letter_has_one_origin(some):
     assert any(failed) and [sum(row["count"] for row in found["failure_origins"]) for found in runs] == failed
 
 
-def test_a_backlog_after_a_pause_is_not_taken_for_a_slow_component():
+def test_backlog_after_pause_is_not_diagnosed_as_slow_component():
     config = {"parts": [clients(80), service("app", at_rate(100))], "links": [link("clients", "app", timeout_ms=500, tries=3)]}
     run = go(built(config, seconds=20), 16.5, (10, "pause", "app-0"), (16, "resume", "app-0"))
     assert RESOURCES.index("slow") not in run.recording.recent.take()["bottleneck_resource"]
 
 
 def with_timeouts(config, dice):
-    """Either a timeout on each link, shorter further down, or a deadline."""
+    """Add either a timeout on each link, shorter downstream, or a deadline."""
     if dice.random() < 0.5:
         return config | {"links": [edge | {"timeout_ms": 2000 - 150 * int(edge["target"][1:])} for edge in config["links"]]}
     return config | {"parts": [config["parts"][0] | {"patience_ms": 2000}, *config["parts"][1:]]}
 
 
 def with_a_slow_component(seed):
-    """(diagram, name): at a tenth of the load nothing is saturated, but one component pauses for longer than anybody waits."""
+    """(diagram, name): at a tenth of the load nothing is saturated, but one component pauses for longer than any timeout."""
     dice, config = random.Random(-seed), diagram(seed)
     names = [part["name"] for part in config["parts"][1:] if part["kind"] in ("service", "function")]
     if not names or config["parts"][1]["kind"] == "queue":
@@ -126,7 +126,7 @@ def test_a_planted_slow_component_is_named_in_a_random_diagram(some):
 
 
 @pytest.mark.parametrize("some", seeds(4, 200))
-def test_timeouts_of_an_overload_are_not_taken_for_a_slow_component(some):
+def test_overload_timeouts_are_not_diagnosed_as_slow_component(some):
     found = {seed: summary(with_timeouts(diagram(seed), random.Random(-seed)), seconds=20) for seed in some}
     assert any(result["outcomes"].get("timeout") for result in found.values())
     assert [seed for seed, run in found.items() if run["bottleneck_details"]["resource"] in ("slow", "errors", "network")] == []

@@ -1,4 +1,4 @@
-"""Functions start environments as the literature and the providers say."""
+"""Serverless functions start environments as the literature and the providers describe."""
 
 import pytest
 
@@ -22,7 +22,7 @@ def metrics(run):
 
 
 @pytest.mark.proof
-def test_cold_starts_are_as_rare_as_simfaas_and_theory_say():
+def test_cold_start_rate_matches_simfaas_and_theory():
     run = go(built(function(0.9, steps=exponential(1991), start=constant(253)), seconds=1_000_000, keep=False), 1_000_000)
     found = metrics(run)
     assert found["cold"] == pytest.approx(0.00137, rel=0.1)
@@ -33,24 +33,24 @@ def test_cold_starts_are_as_rare_as_simfaas_and_theory_say():
 @pytest.mark.quick_rows("1-5-latest-0.1518")
 @pytest.mark.parametrize(("rate_per_s", "keep_alive_s", "first", "cold"), [
     (1, 5, "youngest", 0.1436), (1, 5, "latest", 0.1518), (2, 3, "youngest", 0.1446), (2, 3, "latest", 0.1575)])
-def test_which_environment_is_taken_first_decides_how_many_calls_are_cold(rate_per_s, keep_alive_s, first, cold):
+def test_environment_reuse_order_determines_cold_start_rate(rate_per_s, keep_alive_s, first, cold):
     config = function(rate_per_s, steps=exponential(1000), start=constant(0.0001), keep_alive_s=keep_alive_s, first=first)
     assert metrics(go(built(config, seconds=200_000, keep=False), 200_000))["cold"] == pytest.approx(cold, rel=0.02)
 
 
 @pytest.mark.parametrize(("rate_per_s", "work_ms", "refused"), [(2000, 2000, 21_015), (1000, 1000, 0), (3000, 1000, 19_020)])
-def test_a_step_in_the_load_is_refused_until_enough_have_started(rate_per_s, work_ms, refused):
+def test_load_step_is_throttled_until_environments_scale_up(rate_per_s, work_ms, refused):
     config = function(rate_per_s, "deterministic", steps=[{"do": "work", "time": constant(work_ms)}], start=constant(0.0001), limit=10_000)
     assert metrics(go(built(config, seconds=60, keep=False), 60))["refused"] == pytest.approx(refused, rel=0.01)
 
 
-def test_a_limit_that_is_too_low_refuses_for_ever():
+def test_low_concurrency_limit_keeps_throttling():
     config = function(1500, "deterministic", steps=[{"do": "work", "time": constant(2000)}], start=constant(0.0001))
     assert metrics(go(built(config, seconds=60, keep=False), 60))["refused"] == pytest.approx(60_000, rel=0.01)
 
 
 @pytest.mark.parametrize(("use", "cheaper"), [(0.5, False), (0.7, True)])
-def test_what_is_kept_ready_is_cheaper_when_it_is_busy_for_more_than_three_fifths_of_the_time(use, cheaper):
+def test_provisioned_concurrency_is_cheaper_above_60_percent_utilisation(use, cheaper):
     def cost_per_h(provisioned):
         config = function(10 * use, "deterministic", steps=[{"do": "work", "time": constant(1000)}], provisioned=provisioned)
         return {row["key"]: row["value"] for row in go(built(config, seconds=600, keep=False), 600).summary()["metrics"]}["cost_per_h"]
@@ -63,21 +63,21 @@ def working(ms):
     return [{"do": "work", "time": constant(ms)}]
 
 
-def test_of_3000_calls_at_the_same_moment_1000_start_an_environment_and_2000_are_refused():
+def test_burst_of_3000_calls_cold_starts_1000_and_throttles_2000():
     config = function(1_000_000, "deterministic", steps=working(100), start=constant(100), limit=10_000)
     run = go(built(config, seconds=1, keep=False), 1, (0.003_000_5, "rate", "", {"factor": 0.0}))  # after 3000 requests
     assert (run.state.pools["cold"][0], metrics(run)["refused"]) == (1000, 2000)
 
 
-def test_a_thousand_environments_meet_a_database_of_100_connections():
+def test_1000_environments_exhaust_100_database_connections():
     config = function(1_000_000, "deterministic", steps=[{"do": "call", "part": "store"}], start=constant(100), limit=10_000)
     config["parts"].append({"kind": "store", "connections": 100, "read": constant(50), "cores": 100})
     run = go(built(config, seconds=1, keep=False), 1, (0.001_000_5, "rate", "", {"factor": 0.0}))
     assert run.summary()["outcomes"] == {"rejected": 900}
 
 
-def test_who_comes_while_an_environment_starts_waits_for_it_and_is_counted_apart():
-    """One call each 100 ms, a start of a second: the first one starts it, nine others wait, and all are served by it."""
+def test_calls_during_a_cold_start_queue_and_are_counted_separately():
+    """One call every 100 ms and a 1 s cold start: the first call triggers it, nine more are queued, and one environment serves them all."""
     config = function(10, "deterministic", steps=working(50), start=constant(990), concurrency=20)
     run = go(built(config, seconds=20, keep=False), 20)
     pool = run.state.pools[0]
@@ -86,13 +86,13 @@ def test_who_comes_while_an_environment_starts_waits_for_it_and_is_counted_apart
 
 
 @pytest.mark.parametrize(("concurrency", "environments"), [(1, 40), (10, 4), (40, 1)])
-def test_as_many_environments_are_at_work_as_the_calls_need(concurrency, environments):
+def test_busy_environments_match_load_and_concurrency(concurrency, environments):
     config = function(200, "deterministic", steps=working(200), start=constant(0.0001), concurrency=concurrency)
     found = metrics(go(built(config, seconds=100, keep=False), 100))
     assert found["busy"] == pytest.approx(environments, rel=0.02)
 
 
-def test_who_may_wait_is_served_as_environments_grow_and_refused_when_that_takes_too_long():
+def test_queued_calls_are_served_on_scale_up_or_throttled_after_max_wait():
     """Two long calls arrive each second, and one environment starts each second. Call k arrives at k / 2 and would be served at k - 1."""
     config = function(2, "deterministic", steps=working(100_000), start=constant(0.0001), burst=1, growth_per_s=1, wait_s=3.2)
     run = go(built(config, seconds=20, keep=False), 20)
@@ -101,7 +101,7 @@ def test_who_may_wait_is_served_as_environments_grow_and_refused_when_that_takes
     assert metrics(run)["refused"] == 40 - pool.cold - pool.queued_calls > 10
 
 
-def test_a_call_that_takes_too_long_is_cut_off_and_takes_its_environment_along():
+def test_function_timeout_aborts_the_call_and_destroys_its_environment():
     run = go(built(function(10, steps=exponential(1000), start=constant(0.0001), timeout_s=2), seconds=2000, keep=False), 2000)
     found, calls = metrics(run), run.state.pools["cold"][0] + run.state.pools["warm"][0]
     assert found["cut_off"] / calls == pytest.approx(0.1353, rel=0.05)  # e^-2
@@ -109,7 +109,7 @@ def test_a_call_that_takes_too_long_is_cut_off_and_takes_its_environment_along()
     assert run.state.pools["cold"][0] >= found["cut_off"] > 0
 
 
-def test_a_start_that_takes_too_long_counts_as_a_part_of_the_call():
+def test_slow_cold_start_counts_against_the_function_timeout():
     """A start aborted after 2 s is repeated: 3 s fit into a timeout of 5 s, and 12 s do not, unless a start may take 15 s."""
     def outcomes(start_ms, limit_s):
         config = function(1, "deterministic", steps=working(100), start=constant(start_ms), timeout_s=5, start_timeout_s=limit_s)
@@ -119,14 +119,14 @@ def test_a_start_that_takes_too_long_counts_as_a_part_of_the_call():
     assert (outcomes(3_000, 2), outcomes(12_000, 10), outcomes(12_000, 15)) == ((True, False), (False, True), (True, False))
 
 
-def test_more_calls_a_second_than_allowed_are_refused_though_environments_are_idle():
+def test_rate_limit_throttles_despite_idle_environments():
     config = function(2000, "deterministic", steps=working(1), start=constant(0.0001))
     config["parts"][1]["rate_per_s"] = 1000
     assert metrics(go(built(config, seconds=10, keep=False), 10))["refused"] == pytest.approx(9000, abs=2)
 
 
 @pytest.mark.parametrize(("reserved", "cured"), [(None, False), (40, True)])
-def test_one_function_eats_the_accounts_limit_and_a_reservation_cures_it(reserved, cured):
+def test_reserved_concurrency_protects_from_account_limit_exhaustion(reserved, cured):
     parts = [clients(50, name="few", asks=[{"part": "small"}]), clients(200, name="many", asks=[{"part": "large"}]),
              {"kind": "function", "name": "small", "steps": working(200), "reserved": reserved},
              {"kind": "function", "name": "large", "steps": working(1000)}]

@@ -1,4 +1,4 @@
-"""An architecture keeps its invariants under any faults, and each planted bug is detected."""
+"""An architecture's invariants hold under any faults, and each planted bug is detected."""
 
 import pytest
 
@@ -17,12 +17,12 @@ def breaches(faulty, seed):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(10, 1000, pieces=5))
-def test_no_promise_is_broken_whatever_breaks(tried):
+def test_invariants_hold_under_faults(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
 
 
 @pytest.mark.parametrize("threads", [None, 50])
-def test_a_saga_goes_on_once_whoever_leads_it_is_there_again(threads):
+def test_saga_resumes_after_its_orchestrator_restarts(threads):
     config = shop()
     config["parts"][0] |= clients(150, name="customers", asks=[{"part": "frontend", "endpoint": "checkout"}])
     next(part for part in config["parts"] if part["name"] == "orders")["threads"] = threads
@@ -34,7 +34,7 @@ def test_a_saga_goes_on_once_whoever_leads_it_is_there_again(threads):
 
 
 @pytest.mark.parametrize(("twin", "broken"), [("none", []), ("saves_up_growth", ["starts_in_bounds"])])
-def test_functions_that_rest_may_not_start_more_at_once_afterwards(twin, broken):
+def test_idle_functions_do_not_accumulate_extra_burst_capacity(twin, broken):
     config = RESTING | {"faulty": twin}
     run = go(built(config, seconds=32, keep=False), 32, (30, "rate", "", {"factor": 1000 / 3}), (31, "rate", "", {"factor": 1000}))
     assert list(run.cluster.telling.breaches) == broken
@@ -55,19 +55,19 @@ def two_functions(more):
 
 
 @pytest.mark.parametrize("tried", seeds(6, 1000, pieces=5))
-def test_functions_keep_their_promises_whatever_breaks(tried):
+def test_function_invariants_hold_under_faults(tried):
     kinds = [*(more for _broken, more in OF_FUNCTIONS.values()), {"aim_share": 0.6, "wait_s": 1, "keep_alive_s": 1}]
     for seed in tried:
         config = two_functions(kinds[seed % len(kinds)]) | {"nemesis": ROUGH}
         assert go(built(config, seed, 30, keep=False), 30).cluster.telling.breaches == {}, seed
 
 
-def test_a_drawing_promises_nothing_about_parts_that_it_lacks():
+def test_invariants_of_absent_components_are_omitted():
     assert built(shop()).summary()["promises"] == ["no_late_work", "once", "all_or_nothing", "reads_own_writes", "done_or_put_aside"]
 
 
 @pytest.mark.parametrize("twin", OF_FUNCTIONS)
-def test_functions_keep_within_their_bounds_and_each_bad_twin_does_not(twin):
+def test_each_planted_function_bug_violates_its_invariant(twin):
     broken, more = OF_FUNCTIONS[twin]
     config = two_functions(more)
     for faulty, found in (("none", []), (twin, [broken])):
@@ -77,7 +77,7 @@ def test_functions_keep_within_their_bounds_and_each_bad_twin_does_not(twin):
 
 
 @pytest.mark.proof
-def test_a_run_is_the_same_however_it_is_sliced():
+def test_trace_is_independent_of_time_slicing():
     whole = go(built(shop(nemesis=ROUGH), 3, 10), 10)
     sliced = built(shop(nemesis=ROUGH), 3, 10)
     for part in range(1, 38):
@@ -88,7 +88,7 @@ def test_a_run_is_the_same_however_it_is_sliced():
 
 
 def doomed_saga(threads=None, **shipping):
-    """One order at 1 s. It is paid, cannot be shipped, and its refund is on its way from 1.2 to 1.3 s at the earliest."""
+    """One order at 1 s. Payment succeeds, shipping fails, and the refund is in flight from 1.2 to 1.3 s at the earliest."""
     config = shop()
     parts = {part["name"]: part for part in config["parts"]}
     parts["customers"] |= {"arrivals": {"law": "deterministic", "rate_per_s": 1}, "asks": [{"part": "orders"}]}
@@ -98,13 +98,13 @@ def doomed_saga(threads=None, **shipping):
     return go(built(config, seconds=20, keep=False), 1.01, (1.01, "rate", "", {"factor": 0.0}))
 
 
-def test_a_saga_is_undone_when_its_deadline_passes_between_two_tries():
+def test_saga_compensates_when_deadline_passes_between_attempts():
     run = go(doomed_saga(tries=2, backoff_ms=3_600_000, backoff_most_ms=3_600_000), 20)
     assert (answered(run, "payment"), run.cluster.telling.breaches) == (2, {})
 
 
 @pytest.mark.parametrize("threads", [None, 5])
-def test_a_refund_that_was_lost_is_sent_again_after_a_crash(threads):
+def test_lost_compensation_is_resent_after_a_crash(threads):
     run = go(doomed_saga(threads), 20, (1.15, "cut", "orders-0->payment-0"), (1.5, "crash", "orders-0"), (2, "heal", ""),
              (3, "restart", "orders-0"))
     assert (answered(run, "payment"), run.cluster.telling.breaches) == (2, {})

@@ -7,7 +7,7 @@ from tests.systems.architecture.diagrams import built, clients, go, service
 pytestmark = pytest.mark.xdist_group("architecture")
 
 
-def test_all_clients_are_shown_in_proportion_and_told_apart():
+def test_client_groups_are_sampled_in_proportion_and_labelled():
     run = go(built({"parts": [clients(1000, name="users"), clients(3000, name="bots"), service("app")]}), 1)
     tables = run.tables()
     senders = tables["messages"]["src"].tolist()
@@ -16,6 +16,6 @@ def test_all_clients_are_shown_in_proportion_and_told_apart():
     assert [kind["name"] for kind in run.summary()["requests"]] == ["users: request", "bots: request"]
 
 
-def test_a_first_request_with_more_messages_than_a_window_holds_is_shown_whole():
+def test_first_request_is_kept_whole_even_above_the_window_limit():
     chatty = {"kind": "service", "name": "app", "endpoints": [{"steps": [{"do": "call", "part": "other", "times": 500}]}]}
     assert len(go(built({"parts": [clients(10), chatty, service("other")]}), 1).tables()["bodies"]) == 2 * 501

@@ -1,4 +1,4 @@
-"""A balancer in an architecture behaves like the load balancer system, and every component conserves its calls."""
+"""A balancer in an architecture behaves like the load balancer system, and no component loses or duplicates calls."""
 
 import numpy as np
 import pytest
@@ -19,7 +19,7 @@ MICROSECOND = {"law": "deterministic", "mean_ms": 0.001}
 
 @pytest.mark.proof
 @pytest.mark.parametrize("strategy", [name if name in FEW else pytest.param(name, marks=pytest.mark.proof) for name in strategies()])
-def test_one_balancer_gives_the_same_requests_as_the_load_balancer(strategy):
+def test_balancer_component_matches_the_load_balancer_system(strategy):
     """Each request reaches the same instance at the same time, and leaves it at the same time."""
     delay = {"law": "constant", "delay_ms": 0.001}
     alone = balancer({"arrivals": {"law": "poisson", "rate_per_s": RATE}, "service": WORK, "servers": [{"count": SERVERS}],
@@ -46,7 +46,7 @@ def served_by(run, first):
     return found
 
 
-def test_what_reaches_a_part_is_answered_there_or_still_there():
+def test_every_delivered_call_is_completed_or_in_progress():
     """Under any faults. Requests of clients and deliveries of queues have no incoming message, so these components are excluded."""
     run, came = built(shop(nemesis=ROUGH), 3, 30), 0
     others = [node.index for node in run.cluster.ordered if node.role not in ("customers", "mails")]
@@ -61,7 +61,7 @@ def test_what_reaches_a_part_is_answered_there_or_still_there():
     assert came[others].sum() > 3000
 
 
-def test_what_is_under_way_is_what_was_sent_and_has_not_arrived():
+def test_in_flight_equals_sent_minus_delivered():
     """At 100/s, a call and its response take 50 ms each: 10 messages are in flight."""
     config = {"parts": [clients(100), service("app", MICROSECOND, cores=1000)],
               "links": [{"source": "clients", "target": "app", "timeout_ms": None, "delay": {"law": "constant", "delay_ms": 50}}]}
@@ -73,7 +73,7 @@ def test_what_is_under_way_is_what_was_sent_and_has_not_arrived():
 
 
 @pytest.mark.proof
-def test_the_totals_count_the_messages_that_are_shown_and_those_that_were_lost():
+def test_totals_count_delivered_and_dropped_messages():
     run = built(shop(nemesis=ROUGH | {"faults": ["lose", "isolate"], "rate_per_s": 10}), 1, 20)
     run.recording.at_most = None
     fates, totals = go(run, 20).tables()["messages"]["fate"].tolist(), run.summary()["messages"]

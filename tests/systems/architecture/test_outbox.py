@@ -9,7 +9,7 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def orders(way, faulty="none", remembers=True, **more):
-    """200 orders a second; 50 ms pass between the two halves of each."""
+    """200 orders a second, with 50 ms between the database write and the publish of each."""
     slow = {"delay": {"law": "constant", "delay_ms": 25}, "timeout_ms": 500}
     return {
         "parts": [
@@ -33,7 +33,7 @@ def metrics(run):
 
 @pytest.mark.parametrize(("way", "rows", "messages"), [
     ("write_first", True, False), ("publish_first", False, True), ("outbox", False, False)])
-def test_a_crash_between_the_two_halves_loses_one_of_them_unless_there_is_an_outbox(way, rows, messages):
+def test_crash_during_dual_write_loses_one_write_without_an_outbox(way, rows, messages):
     run = go(built(orders(way), seconds=10), 10, (2, "crash", "orders-0"), (3, "restart", "orders-0"), (4, "rate", "", {"factor": 0}))
     found = metrics(run)
     assert (found["unpublished"] > 0, found["unwritten"] > 0) == (rows, messages)
@@ -48,8 +48,8 @@ def test_an_outbox_waits_for_a_queue_that_is_down():
 
 
 @pytest.mark.parametrize(("remembers", "broken"), [(True, []), (False, ["once"])])
-def test_a_relay_that_crashes_sends_twice_and_the_reader_must_know_it(remembers, broken):
-    """The database crashes after the queue has accepted a message and before that is marked as sent."""
+def test_relay_crash_sends_duplicates_and_needs_idempotent_consumer(remembers, broken):
+    """The database crashes after the queue has accepted a message and before the message is marked as sent."""
     run = go(built(orders("outbox", remembers=remembers), seconds=10), 10, (2, "crash", "ledger-0"), (2.5, "restart", "ledger-0"))
     assert list(run.cluster.telling.breaches) == broken
 
@@ -61,5 +61,5 @@ def breaches(faulty, seed):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(5, 1000, pieces=5))
-def test_an_outbox_keeps_its_promise_whatever_breaks(tried):
+def test_outbox_invariant_holds_under_faults(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []

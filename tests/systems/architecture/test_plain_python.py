@@ -17,7 +17,7 @@ DRAWINGS = [key for key, document in builtin().items() if document.system == "ar
 
 @pytest.fixture(autouse=True)
 def machine_code(monkeypatch):
-    """Pretend that another process is compiling. The single element says whether the compiled kernel is available."""
+    """Pretend that another process is compiling. The list's single element controls whether the compiled kernel is available."""
     there = [False]
     monkeypatch.setattr(compilation, "are_available", lambda _units: there[0])
     return there
@@ -33,7 +33,7 @@ def both_ways(machine_code, config, seconds):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", DRAWINGS)
-def test_a_scenario_has_the_same_trace_without_machine_code(key):
+def test_interpreted_kernel_gives_the_same_trace(key):
     assert play.simulate(builtin()[key], 1)["digest"] == digests.frozen()["digests"][key]["1"]
 
 
@@ -46,7 +46,7 @@ def test_faults_have_the_same_effect(machine_code, drawing):
 
 @pytest.mark.quick_rows("ring_hash1")
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: strategy["name"])
-def test_every_strategy_chooses_alike(machine_code, strategy):
+def test_strategies_match_when_interpreted(machine_code, strategy):
     parts = [clients(50, people=20), {"kind": "balancer", "target": "app", "strategy": strategy},
              service("app", at_rate(20), instances=4)]
     plain, compiled = both_ways(machine_code, {"parts": parts, "links": chain(["clients", "balancer", "app"])}, 4)
@@ -54,7 +54,7 @@ def test_every_strategy_chooses_alike(machine_code, strategy):
 
 
 @pytest.mark.proof
-def test_a_run_changes_over_to_machine_code_between_two_windows(machine_code):
+def test_run_switches_to_compiled_kernel_between_windows(machine_code):
     playing, found = play.prepare(builtin()["architecture-account-limit"]), []
     for segment in playing.segments():
         found.append(playing.measuring.interpreted)
@@ -63,11 +63,11 @@ def test_a_run_changes_over_to_machine_code_between_two_windows(machine_code):
     assert playing.digest() == digests.frozen()["digests"]["architecture-account-limit"]["1"]
 
 
-def test_what_is_too_large_for_plain_python_says_so():
+def test_run_too_large_to_interpret_raises():
     with pytest.raises(NotCompiled):
         built({"parts": [clients(100_000), service("app")]})
 
 
-def test_an_experiment_waits_for_machine_code():
+def test_experiment_requires_compiled_kernel():
     with pytest.raises(NotCompiled):
         record(builtin()["architecture-hotel-search"], 1, 0, {})

@@ -1,4 +1,4 @@
-"""Presets of functions: what a provider allows by default, each value with its source, and runs that respect these limits."""
+"""Serverless presets: each provider's default limits, a source for each value, and runs that respect these limits."""
 
 import pytest
 
@@ -13,21 +13,21 @@ COVERED = {"concurrency", "keep_alive_s", "limit", "burst", "growth_per_s", "wai
 
 
 @pytest.mark.parametrize("preset", PRESETS, ids=lambda preset: preset.key)
-def test_a_preset_says_all_that_providers_differ_in_and_where_it_is_from(preset):
+def test_preset_sets_every_provider_option_and_cites_sources(preset):
     assert set(preset.config) == COVERED and all(source for _path, _value, source in preset.values)
     part = FunctionPart(**preset.config)
     assert {path: getattr(part, path) for path, _value, _source in preset.values} == preset.config
 
 
 @pytest.mark.proof
-def test_the_form_of_a_function_offers_them():
+def test_function_schema_lists_the_presets():
     schema = next(system["schema"] for system in systems() if system["key"] == "architecture")
     assert [preset["key"] for preset in schema["$defs"]["FunctionPart"]["presets"]] == [preset.key for preset in PRESETS]
 
 
 @pytest.mark.parametrize(("key", "refused", "environments"), [
     ("aws_lambda", 0, 500), ("google_functions", 1000, 100), ("azure_functions", 0, 7), ("azure_functions_queue", 0, 1)])
-def test_a_sudden_load_of_200_calls_a_second_meets_each_provider(key, refused, environments):
+def test_provider_scaling_under_a_step_to_200_calls_per_second(key, refused, environments):
     """Calls of 2 s for 20 s. Google's 100 environments serve 50 a second, and of the 2000 calls in the first 10 s, 1000 are refused."""
     preset = next(preset for preset in PRESETS if preset.key == key)
     parts = [clients(200), {"kind": "function", "steps": [{"do": "work", "time": constant(2000)}], "start": constant(500), **preset.config}]
@@ -63,24 +63,24 @@ def steady(seconds, rate_per_s=100, **function):
 
 
 @pytest.mark.parametrize(("function", "environments"), [({}, 167), ({"concurrency": 10}, 17), ({"limit": 120}, 120)])
-def test_a_hundred_calls_at_once_fill_60_percent_of_the_environments_that_are_kept(function, environments):
+def test_environment_count_follows_target_utilisation(function, environments):
     assert go(steady(200, aim_share=0.6, **function), 200).state.pools["environments"][0] == environments
 
 
 @pytest.mark.parametrize(("aim_share", "cold"), [(None, True), (0.6, False)])
-def test_half_as_much_load_again_meets_no_cold_start_where_there_is_headroom(aim_share, cold):
+def test_headroom_absorbs_50_percent_more_load_without_cold_starts(aim_share, cold):
     run = go(steady(300, aim_share=aim_share), 200)
     before = run.state.pools["cold"][0]
     assert (go(run, 300, (200, "rate", "", {"factor": 1.5})).state.pools["cold"][0] > before) == cold
 
 
-def test_headroom_goes_with_the_load_and_then_costs_no_events():
+def test_headroom_scales_to_zero_and_then_causes_no_events():
     run = go(steady(1000, aim_share=0.6), 200, (100, "rate", "", {"factor": 0.0}))
     events = run.events
     assert (run.state.pools["environments"][0], go(run, 1000).events) == (0, events)
 
 
-def test_spare_environments_come_and_go_any_number_of_times():
+def test_spare_environment_churn_does_not_overflow_the_heap():
     """None of them is ever used, so each leaves an entry at the bottom of the heap."""
     run = steady(4000, 0.9, aim_share=0.1, limit=10, keep_alive_s=30, start=constant(10))
     for at in range(200, 4000, 200):
@@ -91,6 +91,6 @@ def test_spare_environments_come_and_go_any_number_of_times():
     assert run.state.pools["cold"][0] == 1
 
 
-def test_a_target_utilisation_is_refused_beside_another_policy():
+def test_target_utilisation_with_another_policy_is_rejected():
     with pytest.raises(ValueError, match="Target utilisation cannot be combined with"):
         FunctionPart(learns=True, aim_share=0.6)

@@ -1,4 +1,4 @@
-"""Overloads of few requests, or beside something that looks worse, get the same verdicts as plain ones."""
+"""Overloads at low request rates, or next to something that looks worse, get the same verdicts as obvious ones."""
 
 import pytest
 
@@ -11,7 +11,7 @@ REPORT = service("report", constant(3000), cores=1)
 
 @pytest.mark.parametrize("seconds", [40, 60])
 @pytest.mark.parametrize("beside", [False, True], ids=["alone", "beside a busy group"])
-def test_three_times_the_capacity_is_not_served_at_one_request_a_second(seconds, beside):
+def test_threefold_overload_is_detected_at_one_request_per_second(seconds, beside):
     config = in_a_row(clients(1), REPORT)
     if beside:
         config["parts"] += [clients(50, name="many", asks=[{"part": "app"}]), service("app", at_rate(1000))]
@@ -45,6 +45,6 @@ def test_a_single_flight_cache_is_not_blamed_for_its_slow_database(seconds):
 
 
 @pytest.mark.parametrize("asks", [[], [{"part": "slow"}]])
-def test_a_link_that_no_call_takes_is_reported(asks):
+def test_unused_link_is_reported(asks):
     found = summary({"parts": [clients(10, asks=asks), service("fast"), service("slow")], "links": [link("clients", "slow")]}, seconds=1)
     assert found.get("unused_link", "").startswith("The link from clients to slow has no effect") == (not asks)

@@ -9,7 +9,7 @@ pytestmark = pytest.mark.xdist_group("architecture")
 
 
 def paying(threat=None, remembers=True, **more):
-    """Customers whose orders are paid for."""
+    """Customers call an order service, which calls a payment service."""
     payment = {"kind": "service", "name": "payment", "remembers": remembers, "endpoints": [
         {"name": "charge", "steps": [{"do": "work", "time": constant(1)}], "deed": "payment"}], **more}
     return {"parts": [clients(100, name="customers"), service("orders", constant(1), "payment"), payment],
@@ -25,7 +25,7 @@ def on(**more):
 
 
 @pytest.mark.parametrize(("remembers", "memory_s", "twice"), [(False, None, True), (True, None, False), (True, 5, False), (True, 1, True)])
-def test_a_replayed_payment_is_paid_twice_unless_its_number_is_still_known(remembers, memory_s, twice):
+def test_replayed_payment_is_charged_twice_without_a_live_idempotency_key(remembers, memory_s, twice):
     run = go(built(paying({"replayed": on(after_s=2)}, remembers, memory_s=memory_s), seconds=60), 60)
     replayed = answered(run, "payment") - run.summary()["operations"]["ok"]
     assert 500 < replayed < 700
@@ -35,7 +35,7 @@ def test_a_replayed_payment_is_paid_twice_unless_its_number_is_still_known(remem
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("kind", "defence"), [("forged", "authenticated"), ("changed", "coded")])
-def test_a_code_finds_out_what_is_false_and_costs_work_for_each_message(kind, defence):
+def test_mac_rejects_forgery_and_tampering_at_a_cost_per_message(kind, defence):
     found = {}
     for defends in (False, True):
         run = go(built(paying({kind: on(**{defence: defends, "check_ms": 2})}), seconds=60), 60)
@@ -55,7 +55,7 @@ def test_an_event_queue_may_deliver_to_a_database_with_quorum_reads():
 @pytest.mark.proof
 @pytest.mark.parametrize(("liars", "asked", "equal", "false"), [
     (1, 1, 1, 0.2), (1, 3, 2, 0), (2, 3, 2, 0.4), (2, 5, 3, 0), (3, 5, 3, 1)])
-def test_f_plus_1_equal_answers_of_2f_plus_1_believe_no_f_liars(liars, asked, equal, false):
+def test_f_plus_1_of_2f_plus_1_quorum_masks_f_byzantine_replicas(liars, asked, equal, false):
     """A read goes to three neighbours in a ring of five: both Byzantine replicas are among them in 2 cases of 5."""
     store = {"kind": "store", "instances": 5, "reads": "any", "read": constant(1), "cores": 100}
     config = {"parts": [clients(200), store], "links": [link("clients", "store")],
@@ -68,7 +68,7 @@ def test_f_plus_1_equal_answers_of_2f_plus_1_believe_no_f_liars(liars, asked, eq
 
 @pytest.mark.quick_rows("20-16.666666666666668")
 @pytest.mark.parametrize(("revoked_s", "exposed_s"), [(None, 30), (20, 20 - 20 * 20 / 120), (0, 0)])
-def test_a_stolen_token_is_good_until_its_owner_gets_the_next_one(revoked_s, exposed_s):
+def test_stolen_token_is_valid_until_refreshed_or_revoked(revoked_s, exposed_s):
     """A lifetime of 60 s: half of it is left on average, unless the token is revoked before."""
     people = {"people": 500, "asks": [{"part": "site"}]}
     config = {"parts": [clients(50, name="customers", **people), clients(500, name="thieves", hostile=True, **people),
@@ -81,7 +81,7 @@ def test_a_stolen_token_is_good_until_its_owner_gets_the_next_one(revoked_s, exp
 
 
 @pytest.mark.proof
-def test_a_short_life_of_tokens_costs_honest_people_time():
+def test_short_token_lifetime_adds_user_latency():
     def mean_ms(life_s):
         config = {"parts": [clients(100, people=100), clients(0.001, name="thieves", hostile=True, asks=[{"part": "site"}]),
                             service("site", constant(1), cores=10)], "links": chain(["clients", "site"]),
@@ -105,7 +105,7 @@ def breaches(faulty, seed):
 
 
 @pytest.mark.parametrize("tried", seeds(5, 1000, pieces=5))
-def test_defences_hold_whatever_breaks(tried):
+def test_defences_hold_under_faults(tried):
     assert [seed for seed in tried if breaches("none", seed)] == []
 
 
@@ -123,5 +123,5 @@ OF_GATEWAYS = {"takes_any_cookie": "nothing_false", "one_limit_for_all": "fair_l
 
 
 @pytest.mark.parametrize(("twin", "broken"), [("none", []), *((bug, [invariant]) for bug, invariant in OF_GATEWAYS.items())])
-def test_a_gateway_refuses_the_right_ones_at_once(twin, broken):
+def test_gateway_violates_invariants_only_with_planted_bugs(twin, broken):
     assert list(go(built(behind_a_gateway(twin), seconds=30), 30).cluster.telling.breaches) == broken

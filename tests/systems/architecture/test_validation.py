@@ -15,7 +15,7 @@ CALLER = {"kind": "service", "endpoints": [{"steps": [{"do": "call", "part": "ca
     ([CLIENTS, CALLER, {"kind": "cache", "target": "balancer"}, {"kind": "balancer", "target": "cache"}],
      "has a forwarding loop"),
     ([CLIENTS, CALLER, STORE], "targets a component that does not exist"), ([CLIENTS], "has only clients")])
-def test_a_drawing_that_does_not_fit_together_is_refused_with_a_sentence(parts, sentence):
+def test_invalid_diagram_is_rejected_with_an_error_message(parts, sentence):
     with pytest.raises(Mistake, match=sentence) as wrong:
         parse({"format": "distviz-scenario/1", "system": "architecture", "config": {"parts": parts}})
     assert wrong.value.field == "config.parts"
@@ -29,12 +29,12 @@ def read(*parts):
     return parse({"format": "distviz-scenario/1", "system": "architecture", "config": {"parts": [CLIENTS, *parts]}})
 
 
-def test_services_that_would_wait_for_each_other_are_refused():
+def test_call_cycle_is_rejected():
     with pytest.raises(Mistake, match="components call each other and would wait forever"):
         read(calling("one", "two"), calling("two", "three"), calling("three", "one"))
 
 
-def test_a_drawing_with_more_ways_through_it_than_could_ever_be_followed_is_read():
+def test_diagram_with_exponentially_many_paths_is_parsed():
     """Two services in each layer, each of which calls both of the next: 2^48 paths."""
     layers = [[f"left_{depth}", f"right_{depth}"] for depth in range(49)] + [[]]
     assert read(*[calling(name, *layers[depth + 1]) for depth in range(49) for name in layers[depth]])

@@ -1,4 +1,4 @@
-"""The verdicts name the component that limits throughput and where requests wait, and count all work that was not done."""
+"""The verdicts report the bottleneck and where requests queue, and count all unfinished work."""
 
 import pytest
 
@@ -102,7 +102,7 @@ def test_an_overload_names_its_cause_and_its_queue(case):
 
 
 @pytest.mark.parametrize("case", REFUSALS)
-def test_refusals_count_against_served_and_name_their_cause(case):
+def test_rejections_fail_the_verdict_and_report_their_cause(case):
     config, component, resource, refused_at = REFUSALS[case]
     found = summary(config)
     details, operations = found["bottleneck_details"], found["operations"]
@@ -111,20 +111,20 @@ def test_refusals_count_against_served_and_name_their_cause(case):
     assert details["refused_share"] == pytest.approx(operations["fail"] / (operations["ok"] + operations["fail"]))
 
 
-def test_the_function_that_fills_an_account_is_named_rather_than_the_one_that_it_starves():
+def test_function_exhausting_account_limit_is_reported_not_the_starved_one():
     asks = [{"part": "quick", "share": 3}, {"part": "slow"}]
     config = {"parts": [clients(100, asks=asks), function("quick", waits(20)), function("slow", waits(900))], "functions_at_work": 10}
     found = summary(config)
     assert (found["bottleneck"], found["bottleneck_details"]["resource"], found["busiest"]) == ("slow", "account", "slow")
 
 
-def test_refused_customers_are_noticed_among_any_number_of_attackers():
+def test_rejection_rate_excludes_attackers():
     found = summary({"parts": [clients(2), clients(1000, name="bots", hostile=True), service("app", at_rate(100), threads=5, backlog=0)]})
     operations = found["operations"]
     assert found["bottleneck_details"]["refused_share"] == pytest.approx(operations["fail"] / (operations["ok"] + operations["fail"]))
 
 
-def test_a_function_is_as_busy_as_erlang_says():
+def test_function_utilisation_matches_erlang_b():
     """20 erlangs at 5 environments: 76.4 % are refused, and 4.71 environments are busy."""
     found = summary(REFUSALS["function at its limit"][0])
     assert (found["busiest"], found["parts"][-1]["utilisation"]) == ("app", pytest.approx(4.71 / 5, abs=0.01))
@@ -137,7 +137,7 @@ def test_a_rate_limit_that_stops_only_attackers_is_no_bottleneck():
     assert (found["served"], found["bottleneck"], found["bottleneck_details"]["saturated"]) == (True, "app", False)
 
 
-def test_an_overload_that_begins_late_is_not_diluted_by_the_time_before():
+def test_late_overload_is_not_averaged_away():
     config = in_a_row(clients(100), service("app", at_rate(150), "db", threads=10), store(1000))
     found = summary(config, (50, "slower", "db-0", {"factor": 30}))
     assert (found["busiest"], found["bottleneck"], found["served"]) == ("app", "db", False)
@@ -145,19 +145,19 @@ def test_an_overload_that_begins_late_is_not_diluted_by_the_time_before():
 
 @pytest.mark.parametrize("threads", [None, 10])
 @pytest.mark.parametrize(("action", "resource"), [("pause", "paused"), ("isolate", "unreachable")])
-def test_requests_that_hang_are_a_growing_queue(action, resource, threads):
+def test_hung_requests_count_as_a_growing_queue(action, resource, threads):
     found = summary(in_a_row(clients(50), APP | {"threads": threads}, store(1000)), (30, action, "db-0"))
     assert (found["stable"], found["served"], found["bottleneck"], found["bottleneck_details"]["resource"]) == (False, False, "db",
                                                                                                                 resource)
     assert f"{found['operations']['open']:,} requests are waiting for it" in found["stability"]
 
 
-def test_requests_that_have_only_just_begun_to_hang_are_a_growing_queue():
+def test_recently_hung_requests_count_as_a_growing_queue():
     found = summary(in_a_row(clients(50), APP, store(1000)), (59, "pause", "db-0"))
     assert (found["stable"], found["bottleneck"]) == (False, "db")
 
 
-def test_requests_that_hang_at_an_instance_that_gets_no_more_are_not_a_growing_queue():
+def test_hung_requests_at_instance_without_new_traffic_are_not_a_growing_queue():
     balancer = {"kind": "balancer", "target": "app", "strategy": {"name": "least_connections"}}
     found = summary(in_a_row(clients(300), balancer, service("app", constant(100), instances=2, cores=64)), (50, "pause", "app-0"))
     assert (found["stable"], found["served"]) == (True, False) and found["parts"][2]["longest_queue"] > 30
@@ -172,13 +172,13 @@ def test_calls_that_time_out_at_a_paused_instance_stay_in_its_queue():
 
 
 @pytest.mark.parametrize(("target", "start"), [("remote-0", "remote cannot reach db; "), ("db-0", "db is unreachable; ")])
-def test_clients_that_are_cut_off_do_not_make_their_server_unreachable(target, start):
+def test_isolated_clients_do_not_mark_their_server_unreachable(target, start):
     config = {"parts": [clients(50), clients(50, name="remote"), store(1000)], "links": [link("clients", "db"), link("remote", "db")]}
     assert summary(config, (30, "isolate", target))["bottleneck_sentence"].startswith(start)
 
 
 @pytest.mark.parametrize(("instances", "words"), [(1, "of its cores"), (3, "its busiest instance is at")])
-def test_only_a_replicated_store_has_a_busiest_instance(instances, words):
+def test_busiest_instance_is_reported_only_with_replicas(instances, words):
     assert words in summary(in_a_row(clients(50), store(1000, instances=instances)), seconds=5)["bottleneck_sentence"]
 
 
@@ -187,25 +187,25 @@ def test_a_load_that_ends_with_the_warm_up_is_not_measured():
     assert go(run, 20, (5, "rate", "", {"factor": 0.0})).summary()["service"].startswith("Nothing was measured")
 
 
-def test_requests_that_hang_count_after_an_earlier_pause_that_was_longer():
+def test_hung_requests_count_after_an_earlier_longer_pause():
     actions = (1, "pause", "db-0"), (40, "resume", "db-0"), (58, "pause", "db-0")
     found = summary(in_a_row(clients(50), service("app", None, "db"), store(1000)), *actions)
     assert not found["served"] and found["service_values"]["failed"] == f"{found['operations']['open']:,}"
 
 
-def test_a_few_users_in_a_closed_loop_who_all_hang_are_an_outage():
+def test_all_closed_loop_users_hanging_is_an_outage():
     users = {"kind": "clients", "arrivals": {"law": "closed", "clients": 5, "think_ms": 5}}
     found = summary(in_a_row(users, store(1000)), (30, "pause", "db-0"))
     assert found["operations"]["ok"] > 10_000 and found["service"].startswith("Load not sustained: 5 of 5 users")
 
 
 @pytest.mark.parametrize("action", ["pause", "isolate"])
-def test_an_instance_that_hangs_is_harmless_where_retries_get_around_it(action):
+def test_retries_mask_a_hung_instance(action):
     config = in_a_row(clients(20), service("app", at_rate(1000), instances=3), timeout_ms=100, tries=8)
     assert summary(config, (30, action, "app-0"))["served"]
 
 
-def test_a_component_that_is_down_is_named_and_a_cache_that_is_bypassed_is_not():
+def test_crashed_component_is_reported_but_a_bypassed_cache_is_not():
     config = {"parts": [clients(50), service("app", None, "cache"), {"kind": "cache", "target": "db"}, store(100)]}
     assert summary(config, (30, "crash", "db-0"))["bottleneck_sentence"] == "db is down."
     details = summary(config, (30, "crash", "cache-0"))["bottleneck_details"]
@@ -226,7 +226,7 @@ UNDONE = {
 
 
 @pytest.mark.parametrize("case", UNDONE)
-def test_work_that_is_not_done_behind_a_queue_is_not_served(case):
+def test_unprocessed_messages_fail_the_verdict(case):
     config, actions, words = UNDONE[case]
     run = built(config, keep=False)
     run.objective = Objective(below_ms=100)
@@ -236,12 +236,12 @@ def test_work_that_is_not_done_behind_a_queue_is_not_served(case):
 
 
 @pytest.mark.parametrize("before", [(), (queue(),)], ids=["requests", "messages"])
-def test_a_large_backlog_that_is_shrinking_is_not_served(before):
+def test_large_shrinking_backlog_fails_the_verdict(before):
     found = summary(in_a_row(clients(300), *before, service("worker", at_rate(100))), (30, "rate", "", {"factor": 0.0}))
     assert (found["stable"], found["served"]) == (True, False)
 
 
-def test_a_function_is_billed_for_what_it_does_after_the_warm_up():
+def test_function_cost_covers_calls_after_the_warm_up():
     """100 calls of 100 ms a second, with 0.5 GB, from the end of the warm-up on."""
     users = {"kind": "clients", "arrivals": {"law": "deterministic", "rate_per_s": 100}}
     run = built({"parts": [users, function("app", waits(100))]}, keep=False, warm_up_s=30)
@@ -257,31 +257,31 @@ def test_a_busy_queue_does_not_hide_one_that_loses_everything():
     assert found["service"].startswith(f"Load not sustained: {dead} of {dead} messages in jobs")
 
 
-def test_a_growing_backlog_comes_before_a_few_dead_letters():
+def test_growing_backlog_outranks_a_few_dead_letters():
     found = summary(in_a_row(clients(50), queue(tries=1), service("worker", at_rate(5), errors=0.1)))
     jobs = found["queues"][0]
     assert jobs["dead_letters"] > 10 and found["service_values"]["pending"] == f"{jobs['accepted'] - jobs['processed']:,}"
 
 
-def test_a_worker_that_has_just_stopped_responding_holds_up_messages():
+def test_newly_unresponsive_worker_is_reported_with_its_backlog():
     found = summary(in_a_row(clients(50), queue(), WORKER), (58.5, "pause", "worker-0"))
     assert found["bottleneck_sentence"] == f"worker is not responding; {found['queues'][0]['pending'] - 10} messages are queued in jobs."
 
 
-def test_a_served_load_says_what_became_of_its_messages():
+def test_passing_verdict_reports_processed_messages():
     found = summary(in_a_row(clients(50), queue(), WORKER))
     assert found["served"]
     assert "{processed:,} of {accepted:,} queued messages were processed".format(**found["queues"][0]) in found["service"]
 
 
-def test_an_outbox_that_cannot_publish_is_not_served():
+def test_blocked_outbox_fails_the_verdict():
     orders = {"kind": "service", "endpoints": [{"steps": [{"do": "publish", "part": "db", "queue": "jobs", "way": "outbox"}]}]}
     found = summary({"parts": [clients(20), orders, store(1000), queue(), WORKER], "links": [link("db", "jobs")]}, (30, "crash", "jobs-0"))
     assert found["operations"]["fail"] == 0 and not found["served"]
     assert found["service_values"]["messages"] == f"{found['operations']['ok']:,}"
 
 
-def test_experiments_and_sizings_count_users_who_hang():
+def test_experiments_and_sizings_count_hung_users():
     users = {"kind": "clients", "arrivals": {"law": "closed", "clients": 5, "think_ms": 1}}
     document = parse({"format": "distviz-scenario/1", "system": "architecture", "title": "Users", "duration_s": 20,
                       "config": in_a_row(users, store(5000)), "objective": {"below_ms": 100},

@@ -1,6 +1,6 @@
-"""What each beat of the consensus, commit and store scenarios claims, as a condition on the state at the beat's own time.
+"""What each beat of the consensus, commit and store scenarios claims, as a predicate on the state at the time of the beat.
 
-CLAIMS: scenario -> one condition for each beat, in order. A beat at the end that only poses a question has none.
+CLAIMS: scenario -> one predicate for each beat, in order. A final beat that only poses a question has none.
 """
 
 from simulator.engine.clock import MS, S
@@ -22,7 +22,7 @@ class State:
         return gauges[key][2](self.world) if key in gauges else {row[0]: row[2] for row in self.world.facts.metrics(self.world)}[key]
 
     def leaders(self) -> list[int]:
-        """The numbers of the running servers or replicas that believe they lead."""
+        """The indices of the running servers or replicas that consider themselves leader."""
         def leads(node):
             return getattr(node, "leading", False) or getattr(node, "standing", getattr(node, "phase", "")) in ("leader", "leading")
         return [number for number, node in enumerate(self.server or self.replica) if node.state == "up" and leads(node)]
@@ -37,7 +37,7 @@ class State:
                    and took_ms in (None, round((op.completed_ns - op.invoked_ns) / MS)) for op in recent)
 
     def stale_readers(self, just: bool = False) -> set[str]:
-        """The clients that have read a value that was overwritten before they asked."""
+        """The clients that have read a value that was overwritten before the read was invoked."""
         writes = [op for op in self.ok if op.f == "write"]
         done = {(op.key, op.value): op.completed_ns for op in writes}
         reads = [op for op in self.ok if op.f == "read" and (not just or self.world.now_ns - op.completed_ns <= MS)]
@@ -48,7 +48,7 @@ class State:
         return [number for number, node in enumerate(self.participant) if txn in node.in_doubt]
 
     def decided(self, txn: str) -> list[str]:
-        """What each participant has decided about it; "" if nothing."""
+        """Each participant's decision on the transaction; "" if undecided."""
         return [node.decided[txn].decision if txn in node.decided else "" for node in self.participant]
 
     def accepted(self) -> list:

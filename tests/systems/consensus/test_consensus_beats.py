@@ -1,4 +1,4 @@
-"""Every beat of the consensus, commit and store scenarios is true of the state at its own time, as the stage shows it when paused there."""
+"""Every beat of the consensus, commit and store scenarios holds for the state that the stage shows when paused at that beat."""
 
 import pytest
 
@@ -12,7 +12,7 @@ ROWS = [(system, key) for system, scenarios in CLAIMS.items() for key in scenari
 def false_beats(document, claims) -> list[str]:
     playing, false = play.prepare(document, keep=False), []
     for beat, claim in zip(document.story("en"), claims, strict=False):
-        playing.live(beat["at_ns"] + 1)  # with the actions of that instant
+        playing.live(beat["at_ns"] + 1)  # includes the actions at that instant
         if not claim(State(playing._simulation.cluster)):
             false.append(beat["text"])
     return false
@@ -26,5 +26,5 @@ def test_every_beat_but_the_last_has_a_claim():
 
 @pytest.mark.quick_rows("multi-paxos-leader-crash", "paxos-duel", "raft-figure-8", "store-cut-available", "commit-one-transaction")
 @pytest.mark.parametrize(("system", "key"), ROWS, ids=[key for _system, key in ROWS])
-def test_a_beat_is_true_at_its_own_time(system, key):
+def test_beat_claim_holds_at_its_time(system, key):
     assert false_beats(builtin()[key], CLAIMS[system][key]) == []

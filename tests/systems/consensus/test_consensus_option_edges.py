@@ -1,4 +1,6 @@
-"""The protective features of the consensus, commit and store systems against their faults, and ties and extremes of options."""
+"""The protective features of the consensus, commit and store systems against the faults they target, and options at ties and extreme
+values.
+"""
 
 import pytest
 
@@ -30,7 +32,7 @@ def partition(at_s: float, groups: str) -> tuple:
     return at_s, "partition", "", {"groups": groups}
 
 
-# Nothing is decided
+# Runs without progress
 
 
 @pytest.mark.parametrize(("system", "faults", "config", "expected"), [
@@ -89,7 +91,7 @@ def test_a_lease_holds_within_its_drift_bound_and_not_beyond(ppm, violates):
     {"servers": 2}, {"entries_per_message": 1}, {"snapshot_after": 2, "snapshot_ms": 0}, {"heartbeat_ms": 150}, {"no_op": False},
     {"client_timeout_ms": 40}, {"give_up_ms": 1}, {"reads": {"name": "lease", "drift_bound": 1}}, {"reads": {"name": "log"}},
 ], ids=str)
-def test_raft_recovers_from_a_crash_of_its_leader_at_the_edges(config):
+def test_raft_recovers_from_leader_crash_with_extreme_options(config):
     faults = LEADS, (0.5, "crash", "server-0"), (1, "restart", "server-0")
     assert result("raft", 3, *faults, **config)["ok"] > result("raft", 1.5, *faults, **config)["ok"] + 5
 
@@ -107,7 +109,7 @@ def test_backoff_ends_a_livelock(backoff, values):
     {"acceptors": 1}, {"promise_quorum": 3, "accept_quorum": 1}, {"promise_quorum": 1, "accept_quorum": 3}, {"learners": 0},
     {"retry_ms": 40, "backoff_ms": 0, "clients": 1}, {"retry_ms": 1}, {"together": True, "acceptors": 1, "proposers": 1},
 ], ids=str)
-def test_paxos_chooses_one_value_at_the_edges(config):
+def test_paxos_chooses_one_value_with_extreme_options(config):
     found = result("paxos", 5, **config)
     assert (found["values"], found["open"]) == (1, 0)
 
@@ -117,7 +119,7 @@ def test_paxos_chooses_one_value_at_the_edges(config):
     {"servers": 1}, {"servers": 2}, {"log_kept": 1}, {"heartbeat_ms": 150}, {"client_timeout_ms": 40}, {"client_timeout_ms": 10},
     {"election_maximum_ms": 150},
 ], ids=str)
-def test_multi_paxos_recovers_from_a_crash_at_the_edges(config):
+def test_multi_paxos_recovers_from_crash_with_extreme_options(config):
     faults = (0.5, "crash", "server-0"), (1, "restart", "server-0")
     found = result("multi_paxos", 3, *faults, **config)
     assert found["ok"] > result("multi_paxos", 1.5, *faults, **config)["ok"] + 5
@@ -136,7 +138,7 @@ ONE = {"coordinators": 2, "participants": 3, "transactions": 1, "clients": {"law
     ({"name": "paxos_commit"}, "all_voted_yes", (1, 0, 0, 0)), ({"name": "paxos_commit"}, "some_told", (1, 0, 0, 0)),
     ({"name": "paxos_commit", "faults": 0}, "all_voted_yes", (1, 0, 0, 0)),
 ], ids=str)
-def test_a_transaction_whose_coordinator_never_returns(protocol, point, outcome):
+def test_outcome_after_permanent_coordinator_crash(protocol, point, outcome):
     found = result("two_phase_commit", 10, (0, "crash_at", "coordinator-0", {"point": point}), protocol=protocol, **ONE)
     assert tuple(found[key] for key in ("committed", "aborted", "undecided", "in_doubt")) == outcome
 
@@ -154,7 +156,7 @@ def test_paxos_commit_tolerates_as_many_acceptor_crashes_as_configured(faults, l
     assert (found["committed"], found["undecided"]) == (committed, 1 - committed)
 
 
-def test_a_paxos_commit_leader_that_was_cut_off_gives_its_client_the_outcome_that_another_leader_reached():
+def test_partitioned_paxos_commit_leader_returns_other_leaders_outcome():
     """Meanwhile so many other transactions end that an acceptor that had forgotten this one would not recognise it."""
     cuts = [(0, "cut", f"acceptor-{number}->coordinator-0") for number in range(3)]
     run = Rows(scenario("two_phase_commit", 8, [*cuts, (4, "heal", "")], protocol={"name": "paxos_commit"}, network=STEADY, keys=100,
@@ -164,7 +166,7 @@ def test_a_paxos_commit_leader_that_was_cut_off_gives_its_client_the_outcome_tha
     assert not run.summary["breaches"]
 
 
-def test_the_invariant_notices_a_client_that_is_told_of_an_abort_of_a_committed_transaction(monkeypatch):
+def test_reporting_a_commit_as_aborted_violates_the_invariant(monkeypatch):
     monkeypatch.setattr(Master, "answer", lambda self, t, committed: self.send(t.client, Outcome(t.request, False)))
     assert result("two_phase_commit", 1, violates={"clients_hear_the_truth"}, **ONE)["fail"] == 1
 
@@ -179,7 +181,7 @@ def test_a_vote_timeout_around_one_round_trip(timeout_ms, outcome):
 @pytest.mark.parametrize("option", [
     "vote_timeout_ms", "doubt_timeout_ms", "idle_timeout_ms", "resend_ms", "lock_timeout_ms", "work_timeout_ms"])
 @pytest.mark.parametrize("protocol", ["two_phase", "paxos_commit"])
-def test_a_timeout_of_exactly_one_round_trip_leaves_nothing_undecided_or_says_so(protocol, option):
+def test_one_round_trip_timeout_decides_all_or_reports_undecided(protocol, option):
     found = result("two_phase_commit", 12, protocol={"name": protocol}, transactions=3, keys=2, **{"work_timeout_ms": 500, option: 20})
     if (protocol, option) == ("paxos_commit", "vote_timeout_ms"):  # a ballot takes two round trips, so each is abandoned: livelock
         assert found["ok"] == found["committed"] == 0 < found["undecided"] and found["open_doubt_ms"] > 5000
@@ -205,7 +207,7 @@ NO_REPAIR = {"name": "dynamo", "sloppy": False, "handoff_ms": None, "read_repair
 @pytest.mark.parametrize(("repair", "counter"), [
     ({}, None), ({"read_repair": True}, "repaired"), ({"anti_entropy_s": 5}, "mended"),
     ({"sloppy": True, "handoff_ms": 500, "w": 3}, "given")], ids=str)
-def test_each_repair_brings_back_a_replica_that_missed_a_write(repair, counter):
+def test_each_repair_mechanism_fixes_a_stale_replica(repair, counter):
     owner = preference("x", tuple(f"replica-{number}" for number in range(4)))[0]
     found = result("replicated_store", 30, (0.1, "crash", owner), (0.2, "write", "client-0"), (1, "restart", owner),
                    (2, "read", "client-0"), (28, "crash", "client-0"), (29, "restart", "client-0"),
@@ -244,7 +246,7 @@ def test_only_asynchronous_replication_loses_acknowledged_writes_in_a_failover(a
 @pytest.mark.proof
 @pytest.mark.parametrize("design", ["primary_backup", "chain"])
 @pytest.mark.parametrize("edge", [{}, {"lease_ms": 999.999}, {"heartbeat_ms": 700}], ids=str)
-def test_a_lease_prevents_split_brain_at_its_edges(design, edge):
+def test_lease_prevents_split_brain_with_extreme_options(design, edge):
     settings = {"replicas": 3, "clients": 3, "sessions": "failover", "client_timeout_ms": 200, "replication": {"name": design} | edge}
     found = result("replicated_store", 5, ISOLATED_PRIMARY, **settings)
     assert found["stale"] == found["lost"] == 0

@@ -24,7 +24,7 @@ def mean(values) -> float | None:
 
 
 def periods(run, members) -> tuple[list[float], dict]:
-    """(the lengths in ms of the periods that have ended, the start of the others), for which `members(nodes)` held an item."""
+    """The periods during which an item was in `members(nodes)`: (lengths in ms of the finished ones, start times of the open ones)."""
     since, ended = {}, []
     for at_ns, nodes in run.states(sorted({row["at_ns"] for row in (*run.changes, *run.health)})):
         now = members(nodes)
@@ -74,7 +74,7 @@ def test_paxos(seeds):
                     chosen.setdefault(row["value"]["value"], row["at_ns"] / 1e6)
         ballots = [row for row in run.changed("ballot") if row["value"]]
         agree(run.metrics, {"values": len(chosen), "numbers": len(ballots)})
-        if not any(row["done_ns"] > row["at_ns"] for row in run.writes):  # else a vote counts later than its field changes
+        if not any(row["done_ns"] > row["at_ns"] for row in run.writes):  # otherwise a vote counts later than its field changes
             agree(run.metrics, {"chosen_ms": min(chosen.values(), default=None)})
         for sample, nodes in run.sampled():
             agree(sample, {"learned": sum(node.get("learned") is not None for node in nodes),
@@ -127,7 +127,7 @@ def test_atomic_commit(name, seeds):
 
 
 def is_stale(read, updates) -> bool:
-    """Whether an update was acknowledged before the read began that the read does not reflect."""
+    """Whether the read misses an update that was acknowledged before the read began."""
     before = [op for op in updates if op["key"] == read["key"] and op["completed_ns"] <= read["invoked_ns"]]
     if before and before[0]["f"] == "add":
         return read["result"] < len(before)

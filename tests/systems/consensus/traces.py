@@ -13,7 +13,7 @@ from simulator.scenarios.document import parse
 
 FAULTS = ["crash", "pause", "partition", "cut", "delay_link", "lose", "duplicate_link", "skew", "slow_disk"]
 NEMESIS = {"rate_per_s": 6, "mean_duration_ms": 300, "until_share": 0.9713, "spare": "nobody", "faults": FAULTS}
-"""Its last repairs fall between two samples: at equal times a sample precedes the nemesis."""
+"""The nemesis's last repairs fall between two samples, because at equal times a sample precedes the nemesis."""
 NETWORK = {"delay": {"law": "exponential", "minimum_ms": 1, "mean_ms": 10}}
 COMMIT = {"keys": 3, "no_share": 0.05, "read_share": 0.2, "clients": {"law": "closed", "clients": 3, "think_ms": 50},
           "crashes": {"all_voted_yes": 0.05, "decision_logged": 0.1, "some_told": 0.05, "restart_after_ms": 300},
@@ -45,7 +45,7 @@ SEEDS = [pytest.param(range(1, 2), id="1 seed"), pytest.param(range(2, 7), id="s
 
 
 def setups(system: str = "") -> list:
-    """The names of the setups of a system, or of all, as parameters; most are proofs."""
+    """The setup names of one system, or of all, as pytest parameters; most are marked `proof`."""
     return [pytest.param(name, marks=() if name in QUICK else pytest.mark.proof)
             for name, (key, _config) in SETUPS.items() if system in ("", key)]
 
@@ -86,7 +86,7 @@ class Rows:
         return [row for row in self.changes if row["field"] == field]
 
     def increases(self, field: str) -> int:
-        """By how much a counter grew at all nodes together; a restart sets it back to 0."""
+        """The total increase of a counter over all nodes; a restart resets it to 0."""
         last, total = defaultdict(int), 0
         for row in self.changed(field):
             total, last[row["node"]] = total + max(0, row["value"] - last[row["node"]]), row["value"]

@@ -1,1 +1,1 @@
-"""Tests of the system edge."""
+"""Tests of the edge system."""

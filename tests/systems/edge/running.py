@@ -1,16 +1,16 @@
-"""Runs of devices, sites, region and cloud, from a scenario document to its summary, as `manage.py simulate` gives it."""
+"""Helpers that run edge scenarios (devices, sites, region and cloud) and return the same summary as `manage.py simulate`."""
 
 from simulator.engine.clock import S
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare, simulate
 
 AT_ONCE = {"stagger_ms": 0, "reconnect": {"first_within_s": 0, "pause_s": 0}}
-"""Everybody starts together, and connects without a pause."""
+"""All nodes start together and connect without delay."""
 ONE = {"devices": {"count": 1}, "sites": {"count": 1}}
 
 
 def laid(*configs: dict) -> dict:
-    """One Config over the other, group by group."""
+    """Deep-merge configs; later ones take precedence."""
     found = {}
     for name, value in (pair for config in configs for pair in config.items()):
         found[name] = laid(found.get(name, {}), value) if isinstance(value, dict) else value
@@ -25,13 +25,13 @@ def document(config: dict, duration_s: float, actions=(), seed: int = 1):
 
 
 def numbers(found: dict) -> dict:
-    """A summary with the system's own numbers by key, and with the seconds at which things came about."""
+    """A summary, plus the system's metrics by key and the times in seconds at which coverage checks were reached."""
     reached = {key: None if at_ns is None else at_ns / S for key, at_ns in found["reached"].items()}
     return found | {metric["key"]: metric["value"] for metric in found["metrics"]} | reached
 
 
 def summary(config: dict, duration_s: float, actions=(), seed: int = 1) -> dict:
-    """The `numbers` of a run in which no promise is broken."""
+    """The `numbers` of a run, which must violate no invariant."""
     found = simulate(document(config, duration_s, actions, seed))
     assert not found["breaches"]
     return numbers(found)
@@ -46,7 +46,7 @@ def played(config: dict, duration_s: float, actions=(), seed: int = 1) -> dict:
 
 
 def packets(config: dict, duration_s: float, actions=(), seed: int = 1) -> list[dict]:
-    """Every message of a run in the order of sending: its kind, src, dst, fate, at_s of its sending, and its fields."""
+    """Every message of a run in send order: its kind, src, dst, fate, send time at_s, and fields."""
     asked = document(config, duration_s, actions, seed)
     fields = {kind.__name__: kind._fields for kind in asked.facts.messages}
     rows = [dict(zip(columns, row, strict=True)) for columns in prepare(asked).messages() for row in zip(*columns.values(), strict=True)]
@@ -55,7 +55,7 @@ def packets(config: dict, duration_s: float, actions=(), seed: int = 1) -> list[
 
 
 def outage(from_s: float, until_s: float, site: str = "site-0") -> list[tuple]:
-    """The Actions that take an uplink away for a while."""
+    """The actions for a temporary uplink outage."""
     return [(from_s, "cut_uplink", site), (until_s, "mend_uplink", site)]
 
 
@@ -66,11 +66,11 @@ BUSY = {
     "value": {"winner": "version_vector", "change_every_s": 3}, "tasks": {"every_s": 4, "place": "measured", "give_up_s": 1},
     "updates": {"first_share": 0.25, "growth": 2, "install_s": 0.5, "watch_s": 1.5},
     "network": {"local": {"delay_ms": 30}, "uplink": {"delay_ms": 50}}}
-"""All that the system has, in some seconds."""
+"""Exercises every feature of the system within a few seconds."""
 UPDATE = [(3, "roll_out", "cloud-0")]
 
 
 def rough(faults=("crash", "pause", "cut", "isolate", "lose")) -> dict:
-    """The same with a nemesis in its first half."""
+    """BUSY with a nemesis in the first half of the run."""
     return laid(BUSY, {"nemesis": {"rate_per_s": 2, "mean_duration_ms": 1500, "faults": list(faults), "spare": "nobody",
                                    "until_share": 0.5}})

@@ -1,4 +1,4 @@
-"""What a beat says is true at its own time."""
+"""Each beat's claim holds at the time of the beat."""
 
 import pytest
 
@@ -81,16 +81,16 @@ CLAIMS = {
         lambda m: (m.site_0.uplink, m.site_0.bridge.held_bytes) == ("up", 0) and ("site-0", "region-0") in m.world.cut,
         lambda m: (m.site_0.uplink, m["lost"], [*m.world.telling.breaches]) == ("up", 10, ["at_least_once"])],
 }
-"""For each beat in order; a last beat that only asks a question has none."""
+"""One claim for each beat, in order; a final beat that only asks a question has none."""
 
 
 @pytest.mark.quick_rows("edge-everyday", "edge-qos-2-forgot", "edge-roaming", "edge-two-sites-one-value", "edge-bug-to-find")
 @pytest.mark.parametrize("key", [key for key, scenario in builtin().items() if scenario.system == "edge"])
-def test_each_beat_is_true_at_its_own_time(key):
+def test_beat_claim_holds_at_its_time(key):
     beats, claims = builtin()[key].story("en"), CLAIMS[key.removeprefix("edge-")]
     assert len(claims) >= len(beats) - 1
     playing, false = prepare(builtin()[key], keep=False), []
     for beat, claim in zip(beats, claims, strict=False):
-        playing.live(beat["at_ns"] + 1)  # with the actions of that instant
+        playing.live(beat["at_ns"] + 1)  # includes the actions at that instant
         false += [] if claim(Moment(playing._simulation.cluster)) else [beat["title"]]
     assert false == []

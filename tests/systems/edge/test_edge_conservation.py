@@ -40,7 +40,7 @@ def check(found, scenario):
 
 
 def checked(scenario, seed=None, steps=40):
-    """The summary at the end of a run that adds up at each of so many steps."""
+    """The final summary of a run, after checking conservation at each of `steps` steps."""
     playing = prepare(scenario, seed, keep=False)
     for step in range(1, steps + 1):
         playing.live(scenario.duration_ns * step // steps)
@@ -52,7 +52,7 @@ def check_seed(seed):
     scenario = document(varied(seed), 25, [(*UPDATE[0], {"breaks": seed % 3 / 4})], seed)
     found = checked(scenario)
     assert found["metrics"] == checked(scenario, steps=1)["metrics"], "reading the figures changes none of them"
-    if seed % 2:  # all is repaired, and no device moves
+    if seed % 2:  # every fault is repaired, and no device moves
         assert (found["queued"], found["on_link"]) == (0, 0)
     return found
 
@@ -84,7 +84,7 @@ def test_a_reading_is_not_dropped_while_another_copy_of_it_can_arrive():
         acknowledged = numbers(playing.summary())["made"]
         playing.live(60 * S)
         found = numbers(playing.summary())
-        lost = acknowledged if summary_s else 0  # they waited for their mean
+        lost = acknowledged if summary_s else 0  # they were buffered for aggregation
         assert (found["arrived"], found["dropped"], found["dropped_in_crash"]) == (8 - lost, lost, lost)
 
 
@@ -96,7 +96,7 @@ def test_the_check_catches_an_outcome_that_is_not_recorded(monkeypatch, owner, n
             check_seed(seed)
 
 
-def test_the_memory_of_a_crashed_node_is_dropped_at_once(monkeypatch):
+def test_crash_drops_in_memory_readings_immediately(monkeypatch):
     scenario = document({"readings": {"every_s": 1}}, 20, [(5, "cut_uplink", "site-0"), (15, "remove", "site-0")])
     assert checked(scenario)["dropped_in_crash"] == 40
     monkeypatch.setattr(losses, "_write_off", lambda node: None)

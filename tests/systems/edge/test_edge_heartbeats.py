@@ -24,9 +24,9 @@ TOLERANCE_NS = MS // 10
 
 
 def resume_in_order_of_arrival(cluster, node, resume=Cluster.resume):
-    """What waited at a paused node is all due at its resume, and the engine breaks that tie by when each timer was set.
+    """Events queued at a paused node are all due when it resumes, and the engine breaks that tie by when each timer was set.
 
-    A timer that was computed is set later than the real one. So both runs break the tie by arrival, a nanosecond apart.
+    A computed timer is set later than the real one, so both runs break the tie by arrival order, a nanosecond apart.
     """
     waiting, node.inbox = node.inbox, []
     resume(cluster, node)
@@ -36,7 +36,7 @@ def resume_in_order_of_arrival(cluster, node, resume=Cluster.resume):
 
 
 def history(scenario, skipping):
-    """(the packets of each client on each link but its pings, as (kind, fate on leaving, time); how many pings were sent)."""
+    """(each client's packets on each link except pings, as (kind, fate when sent, time); the number of pings sent)."""
     packets, on_its_way = defaultdict(list), Cluster.on_its_way
 
     def noting(cluster, link, m, cause, *fate):
@@ -62,7 +62,7 @@ def differences(scenario):
 
 
 def hunted(seed):
-    """A slow link makes it likely that a fault meets a ping in flight."""
+    """A slow link makes it likely that a fault hits a ping in flight."""
     pick = Random(seed).choice
     return document(laid(BATCHES, {
         "sites": {"count": pick([1, 2])}, "readings": {"every_s": pick([1.7, 7.3, 1000]), "qos": pick([0, 1, 2])},
@@ -86,7 +86,7 @@ def test_skipped_pings_give_the_same_history_under_a_nemesis(some):
     ({"network": {"local": {"delay_ms": 2100}}, "reconnect": {"give_up_s": 5}}, []),
     ({"tasks": {"every_s": 30, "place": "edge", "data_kb": 15_000}}, []),
 ], ids=["client's clock", "broker's clock", "resets", "slow restart", "round trip above the keep-alive", "congested link"])
-def test_skipped_pings_give_the_same_history_where_real_ones_come_too_late(config, actions):
+def test_skipped_pings_give_the_same_history_when_real_pings_are_late(config, actions):
     scenario = document(laid(BATCHES, config), 40, actions)
     assert differences(scenario)[0] == []
     assert any(kind == "Reset" for rows in history(scenario, False)[0].values() for kind, _fate, _at_ns in rows)

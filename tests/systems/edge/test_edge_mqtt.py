@@ -1,4 +1,4 @@
-"""Sessions, queues, subscriptions, retained messages and wills, as the specification and Mosquitto have them."""
+"""Sessions, queues, subscriptions, retained messages and wills follow the MQTT specification and Mosquitto."""
 
 import pytest
 
@@ -31,7 +31,7 @@ def test_a_subscriber_gets_the_lower_of_two_qos(published, subscribed):
     assert {packet["qos"] for packet in readings(found, "region-0")} == {min(published, subscribed)}
 
 
-def test_version_5_sends_again_only_on_a_new_connection():
+def test_mqtt_5_retransmits_only_after_reconnecting():
     found = readings(packets(laid(QUICK, {"network": {"local": {"loss": 0.1}}}), 60), "device-0")
     sendings = [(packet["packet"], packet["connection"]) for packet in found]
     assert any(packet["dup"] for packet in found) and len(set(sendings)) == len(sendings)
@@ -39,14 +39,14 @@ def test_version_5_sends_again_only_on_a_new_connection():
 
 @pytest.mark.parametrize(("mqtt", "message"), [({"resend_s": 1}, "only after reconnecting"),
                                                ({"version": "v3_1_1", "will_delay_s": 5}, "does not support a will delay")])
-def test_what_a_version_does_not_have_is_refused(mqtt, message):
+def test_option_unsupported_by_version_is_rejected(mqtt, message):
     with pytest.raises(Mistake, match=message):
         document({"mqtt": mqtt}, 1)
 
 
 @pytest.mark.parametrize(("mqtt", "kept"), [
     ({}, True), ({"kept_sessions": False}, False), ({"session_expiry_s": 5}, False), ({"version": "v3_1_1", "session_expiry_s": 5}, True)])
-def test_a_session_collects_messages_for_an_absent_client_until_it_ends(mqtt, kept):
+def test_session_queues_messages_for_offline_client_until_it_ends(mqtt, kept):
     config = laid(WATCHED, {"mqtt": mqtt, "readings": {"at_most": 28}})
     connacks = [packet for packet in packets(config, 30, AWAY) if packet["kind"] == "Connack" and packet["dst"] == "cloud-0"]
     assert [packet["session_present"] for packet in connacks] == [False, kept]
@@ -54,7 +54,7 @@ def test_a_session_collects_messages_for_an_absent_client_until_it_ends(mqtt, ke
 
 
 @pytest.mark.parametrize(("queue_qos_0", "at_least", "at_most"), [(False, 8, 8), (True, 25, 27)])
-def test_messages_with_qos_0_are_not_kept_for_an_absent_client(queue_qos_0, at_least, at_most):
+def test_qos_0_is_not_queued_for_offline_client_by_default(queue_qos_0, at_least, at_most):
     config = laid(WATCHED, {"readings": {"qos": 0, "at_most": 28}, "mqtt": {"queue_qos_0": queue_qos_0}})
     assert at_least <= summary(config, 30, AWAY)["at_cloud"] <= at_most
 
@@ -79,26 +79,26 @@ def test_a_new_subscriber_gets_the_last_retained_value_only():
 
 @pytest.mark.parametrize(("persistence", "restart", "kept"),
                          [(False, "restart", False), (True, "restart", True), (True, "restart_wiped", False)])
-def test_a_broker_keeps_sessions_and_retained_messages_over_a_crash_only_on_its_disk(persistence, restart, kept):
+def test_sessions_and_retained_messages_survive_crash_only_with_persistence(persistence, restart, kept):
     config, actions = laid(QUICK, {"mqtt": {"persistence": persistence}}), [(5, "crash", "region-0"), (6, restart, "region-0")]
     connacks = [packet for packet in packets(config, 12, actions) if packet["kind"] == "Connack" and packet["dst"] == "site-0"]
     assert [packet["session_present"] for packet in connacks] == [False, kept]
     assert ("status" in played(config, 12, actions)["region-0"].broker.retained) == kept
 
 
-def test_an_answer_waits_for_a_disk_that_holds_the_session():
+def test_persistent_session_adds_fsync_latency():
     slow = laid(QUICK, {"disk": {"fsync_ms": 50}})
     times = [summary(laid(slow, {"sites": {"spool": {"on_disk": on_disk}}}), 20)["delay_p99_ms"] for on_disk in (False, True)]
     assert times[1] == pytest.approx(times[0] + 50, abs=1)
 
 
-def test_a_client_whose_session_is_present_does_not_ask_for_all_retained_messages_again():
+def test_client_does_not_resubscribe_when_session_is_present():
     found = packets(QUICK, 10, [(5, "reset", "region-0")])
     assert [packet["kind"] for packet in found if packet["src"] == "cloud-0" and packet["kind"] in ("Connect", "Subscribe")] == [
         "Connect", "Subscribe", "Connect"]
 
 
-def test_a_client_subscribes_again_if_the_connack_that_told_of_a_new_session_was_lost():
+def test_client_resubscribes_if_connack_for_new_session_was_lost():
     actions = [(5, "crash", "region-0"), (5.1, "restart", "region-0")]
     lost = [packet for packet in packets(QUICK, 12, actions) if packet["kind"] == "Connack" and packet["dst"] == "cloud-0"][1]
     nodes = played(QUICK, 12, [*actions, (lost["at_s"] + 0.001, "drop", str(lost["id"]))])
@@ -121,7 +121,7 @@ def forwarded(config):
 
 @pytest.mark.parametrize(("spool", "serials"), [
     ({"drop": "oldest"}, range(20, 30)), ({"drop": "newest"}, range(10)), ({"newest_first": True}, range(29, 19, -1))])
-def test_a_full_spool_keeps_and_sends_what_the_options_say(spool, serials):
+def test_full_spool_follows_drop_policy_and_send_order(spool, serials):
     assert [message["payload"]["serial"] for message in forwarded({"sites": {"spool": spool}})] == list(serials)
 
 
@@ -137,18 +137,18 @@ def test_a_message_that_is_larger_than_the_spool_is_dropped():
 
 
 @pytest.mark.parametrize("qos", [0, 1])
-def test_an_uplink_that_is_too_thin_fills_the_spool_and_not_the_wire(qos):
+def test_slow_uplink_backs_up_into_the_spool_not_the_link(qos):
     found = summary(laid(SMALL, {"readings": {"qos": qos, "at_most": None}, "mqtt": {"keep_alive_s": 60}}), 100,
                     [(0.5, "throttle", "site-0", {"rate_kb_s": 0.1})])
     assert found["arrived"] == pytest.approx(49, abs=2) and found["dropped"] == pytest.approx(40, abs=2)
 
 
-def test_a_spool_fills_by_what_the_uplink_cannot_carry():
+def test_spool_fills_at_input_rate_minus_uplink_rate():
     config = laid(QUICK, {"sites": {"spool": {"size_bytes": 10_000}}, "network": {"uplink": {"rate_kb_s": 0.1}}})
     assert summary(config, 110)["full_s"] == pytest.approx(10_000 / (200 - 100), rel=0.05)
 
 
-def test_the_will_of_a_device_does_not_overtake_its_return_where_the_newest_goes_first():
+def test_newest_first_does_not_reorder_will_and_online_status():
     actions = [*outage(2, 30), (5, "crash", "device-0"), (15, "restart", "device-0")]
     assert played(laid(QUICK, {"sites": {"spool": {"newest_first": True}}}), 40, actions)["cloud-0"].offline == 0
 
@@ -160,13 +160,13 @@ def test_old_data_delays_fresh_data_unless_the_newest_goes_first():
 
 
 @pytest.mark.parametrize(("on_disk", "restart", "arrived"), [(False, "restart", 10), (True, "restart", 30), (True, "restart_wiped", 10)])
-def test_a_site_that_restarts_loses_a_spool_that_was_in_its_memory(on_disk, restart, arrived):
+def test_site_restart_loses_in_memory_spool(on_disk, restart, arrived):
     config = laid(QUICK, {"readings": {"at_most": 30}, "sites": {"spool": {"on_disk": on_disk}}})
     found = summary(config, 50, [*outage(10, 40), (32, "crash", "site-0"), (33, restart, "site-0")])
     assert (found["arrived"], found["dropped"]) == (arrived, 30 - arrived)
 
 
-def test_what_a_crashed_site_had_in_its_memory_is_dropped_even_if_it_never_restarts():
+def test_in_memory_spool_is_dropped_on_crash_even_without_restart():
     config = laid(QUICK, {"readings": {"at_most": 30, "alarm_share": 1}})
     found = summary(config, 50, [(10, "cut_uplink", "site-0"), (32, "crash", "site-0")])
     assert (found["arrived"], found["dropped"], found["alarms_dropped"], found["queued"]) == (10, 20, 20, 0)
@@ -178,7 +178,7 @@ TWO = laid(QUICK, {"sites": {"count": 2}})
 
 
 @pytest.mark.parametrize("says_goodbye", [False, True])
-def test_a_device_that_only_moves_is_taken_for_dead_unless_it_disconnects(says_goodbye):
+def test_roaming_device_triggers_false_will_unless_it_disconnects(says_goodbye):
     config, actions = laid(TWO, {"devices": {"says_goodbye": says_goodbye}}), [(5, "move", "device-0")]
     nodes = played(config, 20, actions)
     assert (nodes["device-0"].site, nodes["device-0"].connected, nodes["site-0"].clients, nodes["site-1"].clients) == ("site-1", 1, 0, 1)
@@ -196,13 +196,13 @@ def test_a_will_is_published_when_the_session_ends_before_its_delay():
     assert 11 <= found["a_will_is_published"] <= 13
 
 
-# Pings that are computed
+# Computed pings
 
 IDLE = laid(AT_ONCE, {"sites": {"count": 1}, "readings": {"at_most": 0}, "mqtt": {"keep_alive_s": 10}, "reconnect": {"give_up_s": 1}})
 
 
 def connections(count, actions):
-    """When device 0 sent which packets that begin or end a connection, and when the site published a will."""
+    """(kind, sender, time) of the packets that open or close device 0's connections, and of the wills that the site publishes."""
     found = packets(laid(IDLE, {"devices": {"count": count, "nodes": 1}}), 150, actions)
     return [(packet["kind"], packet["src"], packet["at_s"]) for packet in found
             if (packet["client"] == "d0" and packet["kind"] in ("Connect", "Connack", "Reset"))
@@ -216,14 +216,14 @@ def connections(count, actions):
     [("pause", "site-0"), ("resume", "site-0")], [("cut", "device-0->site-0"), ("heal", "")], [("cut", "site-0->device-0"), ("heal", "")],
     [("reset", "site-0")]], ids=lambda fault: "-".join(fault[0]))
 @pytest.mark.parametrize("until_s", [54, 93.5])
-def test_computed_pings_notice_a_fault_when_sent_ones_do(fault, until_s):
+def test_computed_pings_detect_faults_like_real_ones(fault, until_s):
     actions = [(at_s, *action) for at_s, action in zip((53, until_s), fault, strict=False)]
     sent, computed = connections(1, actions), connections(2, actions)
     assert [row[:2] for row in computed] == [row[:2] for row in sent]
     assert [row[2] for row in computed] == pytest.approx([row[2] for row in sent], abs=0.2)
 
 
-def test_a_batch_sends_no_pings_while_nothing_is_wrong():
+def test_healthy_batch_sends_no_pings():
     found = packets(laid(IDLE, {"devices": {"count": 4, "nodes": 2}}), 200, [(50, "pause", "device-1"), (51, "resume", "device-1")])
     assert [packet for packet in found if packet["kind"] == "Pingreq" and packet["src"].startswith("device")] == []
 

@@ -1,4 +1,4 @@
-"""Numbers that can be worked out by hand, each at several points of its family, through `simulate`."""
+"""Results that can be calculated by hand, each checked at several parameter values through `simulate`."""
 
 from statistics import mean
 
@@ -14,7 +14,7 @@ SINGLE = laid(ONE, AT_ONCE, {"stagger_ms": 0, "readings": {"every_s": 20, "at_mo
 
 
 def losing(qos: int, kind: str, forgets: bool = False) -> dict:
-    """The first packet of this kind is lost. forgets: the broker restarts before the device is back."""
+    """The first packet of this kind is lost. forgets: the broker restarts before the device reconnects."""
     config = laid(SINGLE, {"readings": {"qos": qos}})
     lost = next(packet for packet in packets(config, 21) if packet["kind"] == kind and "device-0" in (packet["src"], packet["dst"]))
     at_s = lost["at_s"] + 0.001
@@ -26,18 +26,18 @@ def losing(qos: int, kind: str, forgets: bool = False) -> dict:
     (0, "Publish", False, 0), (1, "Publish", False, 1), (2, "Publish", False, 1),
     (1, "Puback", False, 2), (2, "Pubrec", False, 1), (1, "Puback", True, 2), (2, "Pubrec", True, 2),
     (2, "Pubrel", False, 1), (2, "Pubcomp", False, 1), (2, "Pubrel", True, 1), (2, "Pubcomp", True, 1)])
-def test_a_lost_packet_gives_so_many_deliveries(qos, kind, forgets, deliveries):
+def test_delivery_count_after_a_lost_packet(qos, kind, forgets, deliveries):
     found = losing(qos, kind, forgets)
     assert (found["made"], found["deliveries"], found["arrived"] + found["twice"], found["queued"]) == (1, deliveries, deliveries, 0)
 
 
-# Every packet is lost by chance
+# Random packet loss
 
 
 @pytest.mark.parametrize(("loss", "readings", "within"), [
     (0.2, 100, 0.06), *(pytest.param(loss, 1500, 0.01, marks=pytest.mark.proof) for loss in (0.1, 0.3, 0.2))])
 @pytest.mark.parametrize("qos", [1, 2])
-def test_timed_resending_costs_what_the_geometric_law_says(qos, loss, readings, within):
+def test_retransmissions_match_geometric_distribution(qos, loss, readings, within):
     config = laid(ONE, AT_ONCE, {
         "readings": {"every_s": 0.1, "qos": qos, "at_most": readings}, "sites": {"qos": 0}, "reconnect": {"give_up_s": 0.1},
         "mqtt": {"version": "v3_1_1", "resend_s": 0.05, "keep_alive_s": 0, "wills": False}, "network": {"local": {"loss": loss}}})
@@ -51,7 +51,7 @@ def test_timed_resending_costs_what_the_geometric_law_says(qos, loss, readings, 
 
 
 def forwarded(per_s: float, size: int, off_s: float, rate_kb_s: float, spool: int = 2_621_440) -> dict:
-    """The bridge tries often, so that it is back as soon as the uplink is."""
+    """The bridge retries often, so that it reconnects as soon as the uplink recovers."""
     config = laid(ONE, AT_ONCE, {"readings": {"every_s": 1 / per_s, "size_bytes": size}, "sites": {"spool": {"size_bytes": spool}},
                                  "reconnect": {"give_up_s": 0.1}, "network": {"uplink": {"rate_kb_s": rate_kb_s}}})
     drain_s = min(spool, per_s * size * off_s) / (rate_kb_s * 1000 - per_s * size)
@@ -62,7 +62,7 @@ def forwarded(per_s: float, size: int, off_s: float, rate_kb_s: float, spool: in
 @pytest.mark.parametrize(("per_s", "size", "off_s", "rate_kb_s", "spool", "full_s", "kept", "lost", "drained_s"), [
     (2, 500, 500, 3, 200_000, 200, 400, 600, 100),
     pytest.param(5, 1000, 3600, 20, 2_621_440, 524.2, 2621, 15_379, 174.7, marks=proof)])
-def test_a_spool_fills_drops_the_rest_and_drains_by_what_the_uplink_has_to_spare(per_s, size, off_s, rate_kb_s, spool, full_s, kept, lost,
+def test_spool_fills_drops_overflow_and_drains_at_spare_uplink_rate(per_s, size, off_s, rate_kb_s, spool, full_s, kept, lost,
                                                                                drained_s):
     found = forwarded(per_s, size, off_s, rate_kb_s, spool)
     assert (found["full_s"], found["spool_most"]) == (pytest.approx(full_s), kept)
@@ -95,17 +95,17 @@ STORMS = [(500, 20, 5, 30), pytest.param(10_000, 200, 10, 60, marks=proof)]
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("devices", "per_s", "give_up_s", "within_s"), STORMS)
-def test_of_devices_that_connect_at_once_only_those_of_the_first_try_ever_get_in(devices, per_s, give_up_s, within_s):
+def test_only_first_attempts_succeed_in_a_reconnect_storm(devices, per_s, give_up_s, within_s):
     assert storm(devices, per_s, give_up_s, 0, within_s + 20)["connected"] == per_s * give_up_s
 
 
 @pytest.mark.parametrize(("devices", "per_s", "give_up_s", "within_s"), STORMS)
-def test_all_get_in_where_first_tries_are_spread(devices, per_s, give_up_s, within_s):
+def test_initial_jitter_lets_all_devices_connect(devices, per_s, give_up_s, within_s):
     found = storm(devices, per_s, give_up_s, within_s, within_s + 5)
     assert (found["connected"], found["connects"]) == (devices, devices + 2)
 
 
-# Where a task runs
+# Task placement
 
 
 def task(mcycles: float, data_kb: float, place: str) -> dict:
@@ -119,23 +119,23 @@ TASKS = [(20, 100, "device", 20), (500, 100, "edge", 112.5), (5000, 100, "cloud"
 
 
 @pytest.mark.parametrize(("mcycles", "data_kb", "place", "ms"), TASKS)
-def test_the_rule_runs_a_task_where_it_is_done_first(mcycles, data_kb, place, ms):
+def test_rule_placement_picks_the_fastest_tier(mcycles, data_kb, place, ms):
     found = task(mcycles, data_kb, "rule")
     assert (found[f"tasks_{place}"], found["task_ms"]) == (40, pytest.approx(ms, abs=0.01))
     assert all(task(mcycles, data_kb, other)["task_ms"] > ms for other in ("device", "edge", "cloud") if other != place)
 
 
 @pytest.mark.parametrize(("mcycles", "data_kb", "place", "ms"), TASKS)
-def test_measuring_finds_the_same_place(mcycles, data_kb, place, ms):
+def test_measured_placement_matches_rule(mcycles, data_kb, place, ms):
     found = task(mcycles, data_kb, "measured")
     assert (found[f"tasks_{place}"], found["latency_ms"]["p50"]) == (34, pytest.approx(ms, abs=0.01))
 
 
-# Raw or summarised
+# Raw or aggregated readings
 
 
 @pytest.mark.parametrize(("sensors", "size", "summary_s"), [(10, 50, 10), pytest.param(100, 200, 60, marks=proof)])
-def test_a_mean_for_each_sensor_needs_the_uplink_once_a_window(sensors, size, summary_s):
+def test_aggregation_sends_one_mean_per_sensor_and_window(sensors, size, summary_s):
     config = laid(AT_ONCE, {"devices": {"count": sensors, "nodes": 5}, "sites": {"count": 1},
                             "readings": {"every_s": 1, "size_bytes": size}})
     raw, means = (summary(laid(config, {"sites": {"summary_s": over_s}}), 2.005 * summary_s) for over_s in (None, summary_s))
@@ -151,7 +151,7 @@ def test_a_mean_for_each_sensor_needs_the_uplink_once_a_window(sensors, size, su
 
 @pytest.mark.parametrize("keep_alive_s", [60, 10])
 @pytest.mark.parametrize("count", [1, 3], ids=["pings sent", "pings computed"])
-def test_a_will_comes_a_half_to_one_and_a_half_keep_alives_after_the_death(keep_alive_s, count):
+def test_will_follows_a_crash_by_half_to_one_and_a_half_keep_alives(keep_alive_s, count):
     config = laid(ONE, AT_ONCE, {"devices": {"count": count, "nodes": 1}, "readings": {"at_most": 0},
                                  "mqtt": {"keep_alive_s": keep_alive_s}})
     for phase in (0.01, 0.5, 0.99):
@@ -162,6 +162,6 @@ def test_a_will_comes_a_half_to_one_and_a_half_keep_alives_after_the_death(keep_
 
 
 @pytest.mark.parametrize(("every_s", "delay_ms"), [(10, 20), (2, 1500)])
-def test_data_is_as_old_as_half_its_period_and_its_way(every_s, delay_ms):
+def test_data_age_is_half_the_period_plus_path_delay(every_s, delay_ms):
     config = {"devices": {"count": 3}, "readings": {"every_s": every_s}, "network": {"uplink": {"delay_ms": delay_ms}}}
     assert summary(config, 200 * every_s)["age_s"] == pytest.approx(every_s / 2 + (5 + delay_ms) / 1000, rel=0.01)

@@ -52,12 +52,12 @@ def test_each_loss_is_reported_by_its_cause_and_an_option_prevents_it(config, ac
 
 
 @pytest.mark.parametrize("actions", [NO_DEVICE, NO_UPLINK, NO_CLOUD])
-def test_the_default_queues_bridge_an_outage_of_each_hop(actions):
+def test_default_queues_absorb_an_outage_of_each_hop(actions):
     assert losses(TO_CLOUD, actions) == {}
 
 
 def test_readings_for_an_absent_subscriber_are_queued_or_dropped():
-    """The queue holds 100 beside the 20 in flight, as Mosquitto's does."""
+    """The queue holds 100 messages in addition to the 20 in flight, as Mosquitto's does."""
     config = laid(ONE, TO_CLOUD, {"readings": {"every_s": 1}, "mqtt": {"queue": 100}})
     away = summary(config, 310, [(10, "isolate", "cloud-0")])
     assert (away["at_cloud"], away["queued"], away["dropped"], away["dropped_at_region"]) == (10, 120, 180, 180)
@@ -72,13 +72,13 @@ def test_data_has_no_age_until_the_region_has_a_reading():
 # Where the defaults differ from Greengrass and Mosquitto
 
 
-def test_a_spool_like_that_of_greengrass_refuses_the_newest_reading():
+def test_greengrass_spool_rejects_the_newest_reading():
     config = laid(THIRTY, {"sites": {"spool": {"size_bytes": 2000, "drop": "qos_0_then_newest"}}})
     sent = [row for row in packets(config, 40, NO_UPLINK) if row["kind"] == "Publish" and row["src"] == "site-0"]
     assert [row["message"]["payload"]["serial"] for row in sent] == [*range(10)]
 
 
-def test_a_spool_like_that_of_greengrass_evicts_qos_0_first():
+def test_greengrass_spool_evicts_qos_0_first():
     spool = Spool()
     for packet, (qos, urgent) in enumerate([(1, False), (0, True), (0, False), (1, True), (0, True), (1, False)]):
         spool.put(QueueEntry(packet, qos, Message("topic", None, 1, qos, urgent=urgent)))
@@ -95,7 +95,8 @@ def test_a_message_larger_than_the_spool_evicts_nothing(drop):
 @pytest.mark.parametrize(("skips", "arrived"), [(False, 0), (True, 30)])
 @pytest.mark.parametrize("rate_kb_s", [1250, 0.19])
 def test_qos_0_waits_for_a_full_window_unless_it_bypasses_it(skips, arrived, rate_kb_s):
-    """The device's status fills the bridge's window, and its acknowledgement never comes. On the thin uplink readings pass the spool."""
+    """The device's status message fills the bridge's window and is never acknowledged. On the slow uplink, readings go through the spool.
+    """
     config = laid(THIRTY, {"readings": {"qos": 0}, "network": {"uplink": {"rate_kb_s": rate_kb_s}, "local": {"delay_ms": 100}},
                            "mqtt": {"keep_alive_s": 0, "wills": True, "in_flight": 1, "qos_0_skips_window": skips}})
     assert summary(config, 40, [(0.2, "cut", "region-0->site-0")])["arrived"] == arrived
@@ -108,7 +109,7 @@ def test_a_session_takeover_publishes_the_will_unless_it_cancels_it(mqtt, wills)
     assert summary(config, 10, [(5, "crash", "device-0"), (6, "restart", "device-0")])["false_wills"] == wills
 
 
-def test_a_scenario_that_omits_these_options_keeps_its_meaning():
+def test_omitted_options_keep_their_defaults():
     config = document({}, 1).config
     assert (config["sites"]["spool"]["drop"], config["mqtt"]["queue"]) == ("oldest", 1000)
     assert not config["mqtt"].keys() & {"qos_0_skips_window", "takeover_cancels_will"}
@@ -139,12 +140,12 @@ def test_only_devices_on_the_newest_firmware_are_updated_whether_they_are_up_or_
     assert (found["updated"], found["installing"], found["not_updated"]) == (1, 0, 9)
 
 
-def test_a_device_that_two_updates_break_counts_once():
+def test_device_broken_by_two_updates_counts_once():
     actions = [(at_s, "roll_out", "cloud-0", {"breaks": 1}) for at_s in (1, 10)]
     assert summary(laid(FLEET, {"updates": {"first_share": 1}}), 20, actions)["ever_broken"] == 10
 
 
 @pytest.mark.parametrize(("broken_share", "phase"), [(0, "halted"), (0.1, "halted"), (1, "done")])
-def test_an_update_is_halted_beyond_the_tolerated_share(broken_share, phase):
+def test_rollout_halts_above_the_failure_threshold(broken_share, phase):
     config = laid(FLEET, {"updates": {"broken_share": broken_share}})
     assert played(config, 20, [(1, "roll_out", "cloud-0", {"breaks": 1})])["cloud-0"].rollout.phase == phase

@@ -1,4 +1,4 @@
-"""A naive reader recomputes the figures of a run from the rows of its trace, and agrees with the summary and the gauges."""
+"""A naive recount of a run's metrics from its trace rows agrees with the summary and the gauges."""
 
 from math import ceil, isnan
 from random import Random
@@ -16,7 +16,9 @@ DEVICES, EACH, DURATION_S = 4, 12, 20
 
 
 def scenario(seed):
-    """Single devices and raw readings, so that the trace names each reading. All is repaired and delivered well before the end."""
+    """Uses single devices and raw readings, so that the trace identifies each reading. All faults are repaired and all readings delivered
+    well before the end.
+    """
     pick = Random(seed).choice
     return document(laid(rough(("crash", "restart_wiped", "pause", "cut", "isolate", "lose", "duplicate_link")), {
         "readings": {"every_s": 0.5, "at_most": EACH, "qos": pick([0, 1, 2])}, "devices": {"move_every_s": None},
@@ -47,7 +49,7 @@ class Reader:
         self.region, self.cloud = self.first("region-0"), self.first("cloud-0")
 
     def first(self, node):
-        """Serial -> (when the node first had that reading, the reading)."""
+        """Serial -> (time the node first received the reading, reading)."""
         return {reading["serial"]: (at_ns, reading) for at_ns, reading in reversed(self.taken[node])}
 
     def ages(self, now_ns):
@@ -86,7 +88,7 @@ def check_summary(read):
 
 
 def check_gauges(read):
-    faults_ns = {row["at_ns"] for row in read.story.actions}  # a sample comes before the nemesis of its instant
+    faults_ns = {row["at_ns"] for row in read.story.actions}  # a sample precedes nemesis actions at the same instant
     for sample in (sample for sample in read.samples if sample["t_ns"] not in faults_ns):
         now_ns = sample["t_ns"]
         if any(at_ns <= now_ns for at_ns, _reading in read.region.values()):

@@ -1,4 +1,4 @@
-"""What the texts of the built-in scenarios say really happens."""
+"""Checks the claims in the built-in scenarios' texts."""
 
 from functools import cache
 
@@ -27,50 +27,50 @@ def _played(document, journal=()) -> dict:
     return numbers(playing.summary()) | {"nodes": playing._simulation.cluster.nodes}
 
 
-def test_every_reading_gets_to_the_cloud_and_the_dead_device_has_its_will():
+def test_all_readings_reach_cloud_and_dead_device_will_is_published():
     found = lane("everyday")
     assert found["made"] == found["at_cloud"] and found["commands"] > 0
     assert (found["wills"], round(found["a_will_is_published"], 1), found["nodes"]["cloud-0"].offline) == (1, 56.2, 0)
 
 
-def test_the_hour_without_an_uplink():
+def test_one_hour_uplink_outage():
     small, large, newest = (lane("uplink-hour", number) for number in range(3))
     assert (round(small["full_s"]), small["spool_most"], small["dropped"], round(small["drained_s"])) == (523, 262, 1544, 174)
     assert (large["dropped"], round(large["drained_s"] / 60)) == (0, 20)
     assert newest["age_s"] < small["age_s"] < large["age_s"]
 
 
-def test_only_spread_first_tries_end_the_storm():
+def test_only_initial_jitter_ends_reconnect_storm():
     assert [lane("everybody-reconnects", number)["connected"] for number in range(3)] == [200, 200, 1000]
     assert round(lane("everybody-reconnects", 0)["all_are_connected"]) == 60
 
 
-def test_qos_2_delivers_twice_only_where_the_session_was_forgotten():
+def test_qos_2_duplicates_only_after_session_loss():
     assert [lane("qos-2-forgot", number)["twice"] for number in range(3)] == [1, 0, 2]
     assert (round(lane("qos-2-forgot", 0)["a_reading_comes_twice"], 1), lane("qos-2-forgot", 0)["breaches"]) == (40.8, [])
 
 
-def test_short_means_are_fresher_than_raw_data_on_a_thin_uplink():
+def test_short_averages_are_fresher_than_raw_data_on_slow_uplink():
     raw, short, long = (lane("raw-or-means", number) for number in range(3))
     assert (round(raw["a_message_is_dropped"]), round(short["uplink_b_s"], -2), round(short["age_s"])) == (130, 800, 4)
     assert long["age_s"] == pytest.approx(raw["age_s"], rel=0.06)
 
 
-def test_measuring_beats_the_rule_and_every_fixed_place():
+def test_measured_placement_beats_rule_based_and_fixed():
     assert [round(lane("where-tasks-run", number)["task_ms"]) for number in range(4)] == [5000, 675, 1420, 656]
 
 
-def test_the_vehicle_is_reported_dead_unless_it_says_goodbye():
+def test_roaming_without_disconnect_triggers_false_will():
     assert [lane("roaming", number)["nodes"]["cloud-0"].offline for number in range(2)] == [1, 0]
     assert round(lane("roaming", 0)["a_will_is_false"], 1) == 113.4
 
 
-def test_the_clock_that_is_ahead_wins_and_version_vectors_keep_both():
+def test_skewed_clock_wins_lww_and_version_vectors_keep_both():
     kept = [[version.value for version in lane("two-sites-one-value", number)["nodes"]["site-1"].versions] for number in range(2)]
     assert kept == [[18], [24, 18]]
 
 
-def test_waves_spare_most_devices():
+def test_staged_rollout_spares_most_devices():
     waves, at_once = (lane("update-in-waves", number) for number in range(2))
     assert (waves["ever_broken"], waves["updated"], waves["an_update_is_halted"], waves["an_update_is_done"]) == (5, 200, 60, 290)
     assert (at_once["ever_broken"], at_once["an_update_is_done"]) == (115, 170)
@@ -83,7 +83,7 @@ def test_ten_thousand_meters_lose_nothing_unless_the_site_crashes():
     assert _played(builtin()["edge-ten-thousand"], [Action(5400 * S, "crash", "site-3")])["dropped"] > 900
 
 
-def test_ten_readings_vanish_without_being_dropped():
+def test_ten_lost_readings_violate_at_least_once():
     found = lane("bug-to-find")
     assert (found["made"] - found["arrived"], found["lost"], found["dropped"], found["queued"]) == (10, 10, 0, 0)
     assert [(breach["property"], breach["values"]["count"]) for breach in found["breaches"]] == [("at_least_once", 10)]

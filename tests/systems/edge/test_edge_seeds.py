@@ -1,4 +1,4 @@
-"""Under a nemesis every promise holds and everything recovers."""
+"""Under a nemesis, every invariant holds and the system recovers."""
 
 from random import Random
 
@@ -11,7 +11,7 @@ from tests.systems.edge.running import UPDATE, document, laid, numbers, rough
 
 
 def drawn(seed: int) -> dict:
-    """Every fault, and other options for each seed."""
+    """A config with every fault type, and options randomized by seed."""
     pick = Random(seed).choice
     version = pick([{"version": "v3_1_1", "resend_s": pick([None, 0.3])},
                     {"will_delay_s": pick([0, 1]), "session_expiry_s": pick([1, 100])}])
@@ -27,8 +27,8 @@ def drawn(seed: int) -> dict:
 
 @pytest.mark.proof
 @pytest.mark.parametrize("numbers_of_seeds", seeds(10, 1000, pieces=5))
-def test_no_promise_is_broken_whatever_breaks_and_afterwards_all_is_well_again(numbers_of_seeds):
-    """Devices move in half of the runs. In the others all are connected in the end, no reading waits, and the update is done."""
+def test_invariants_hold_under_faults_and_system_recovers(numbers_of_seeds):
+    """Devices roam in half of the runs. The other runs end with all devices connected, no readings queued and the rollout done."""
     for seed in numbers_of_seeds:
         config = laid(drawn(seed), {"devices": {"move_every_s": None}} if seed % 2 else {})
         playing = prepare(document(config, 30, UPDATE, seed), keep=False)
@@ -41,7 +41,7 @@ def test_no_promise_is_broken_whatever_breaks_and_afterwards_all_is_well_again(n
 
 
 @pytest.mark.parametrize("numbers_of_seeds", seeds(5, 300))
-def test_with_qos_2_and_everything_on_disk_each_reading_gets_to_the_region_exactly_once(numbers_of_seeds):
+def test_qos_2_with_persistence_delivers_to_region_exactly_once(numbers_of_seeds):
     config = laid(rough([fault for fault in PALETTE if fault != "restart_wiped"]), {
         "devices": {"on_disk": True, "queue": 100, "move_every_s": None}, "readings": {"at_most": 10}, "tasks": {"every_s": None},
         "mqtt": {"persistence": True, "queue": 1000}, "sites": {"spool": {"on_disk": True, "size_bytes": 10**6}},
@@ -56,7 +56,7 @@ def test_with_qos_2_and_everything_on_disk_each_reading_gets_to_the_region_exact
 
 @pytest.mark.parametrize("winner", ["later_time", "version_vector", "cloud"])
 @pytest.mark.parametrize("numbers_of_seeds", seeds(3, 100))
-def test_all_come_to_keep_the_same_value(winner, numbers_of_seeds):
+def test_shared_value_converges(winner, numbers_of_seeds):
     config = laid(rough(("crash", "pause", "cut", "isolate", "lose", "skew")), {
         "value": {"winner": winner, "change_every_s": None}, "tasks": {"every_s": None}, "readings": {"at_most": 5}})
     writes = [(1 + nth, "set_value", ("site-0", "site-1", "cloud-0")[nth % 3], {"value": nth}) for nth in range(12)]

@@ -1,4 +1,4 @@
-"""Runs of federated learning, from a scenario document to its summary, as `manage.py simulate` gives it."""
+"""Helpers that run a federated learning scenario document and return its summary, as `manage.py simulate` does."""
 
 from hashlib import sha256
 
@@ -7,10 +7,10 @@ from simulator.scenarios.play import prepare, simulate
 
 S = 10**9
 SMALL = {"clients": 5, "algorithm": "fedsgd", "training": {"learning_rate": 1.0}, "deadline_s": 1.0, "rounds": 6}
-"""Rounds of 0.9 s that cost next to nothing."""
+"""Rounds of 0.9 s that are cheap to simulate."""
 NEEDS = {"stale_answers_count": {"deadline_s": 0.7}, "budget_is_not_stored": {"privacy": {"protection": "noise"}},
          "masks_of_dropouts_stay": {"secure": {"enabled": True}}}
-"""What a bug needs to show."""
+"""The options needed to trigger each planted bug."""
 
 
 def document(config: dict, duration_s: float = 100, actions: tuple = (), seed: int = 1):
@@ -22,7 +22,7 @@ def document(config: dict, duration_s: float = 100, actions: tuple = (), seed: i
 
 
 def numbers(asked) -> dict:
-    """The summary of a Scenario, with the system's own numbers by key."""
+    """The summary of a Scenario, with the system-specific metrics by key."""
     found = simulate(asked)
     return found | {metric["key"]: metric["value"] for metric in found["metrics"]}
 
@@ -32,7 +32,7 @@ def summary(config: dict, duration_s: float = 100, actions: tuple = (), seed: in
 
 
 def ended(asked):
-    """The cluster at the end of a Scenario in which no promise is broken."""
+    """Runs a Scenario, asserts that no invariant is violated, and returns the final cluster."""
     playing = prepare(asked, keep=False)
     playing.rush()
     assert not playing.breaches
@@ -48,13 +48,13 @@ def server(config: dict, duration_s: float = 100, actions: tuple = (), seed: int
 
 
 def rough(twin: str = "none") -> dict:
-    """A small training for 6 s with a nemesis."""
+    """Config for a small 6 s training run with a nemesis."""
     nemesis = {"rate_per_s": 2, "mean_duration_ms": 300, "faults": ["crash", "pause", "cut"], "spare": "nobody"}
     return SMALL | NEEDS.get(twin, {}) | {"nemesis": nemesis, "faulty": twin}
 
 
 def fingerprints() -> list[str]:
-    """Of short runs that use all arithmetic there is: a hash of the exact weights, and of all else that the server shows."""
+    """Hashes of the exact weights and all other reported server state, for short runs that cover all the arithmetic."""
     short = {"clients": 7, "rounds": 2, "training": {"epochs": 1, "mu": 0.5}, "deadline_s": 5}
     lying = {"attack": {"attackers": 1, "how": "noise"}, "data": {"split": "dirichlet"}}
     configs = [lying | {"algorithm": "scaffold", "aggregator": "krum"}, lying | {"algorithm": "fedprox", "aggregator": "trimmed_mean"},

@@ -1,4 +1,5 @@
-"""What a beat says is true at its own time. test_federated_scenarios.py checks the figures of whole runs and of their lanes."""
+"""Each beat's claims hold at the time of that beat. test_federated_scenarios.py checks the metrics of whole runs and of their comparisons.
+"""
 
 from collections import Counter
 
@@ -22,7 +23,7 @@ CLAIMS = {
                        {"round": 19, "epsilon": 7.9, "phase": "spent", "percent": 90}],
     "old-answer": [{"round": 1, "answers": 6}, {"round": 8, "percent": 91, "violated": []}],
 }
-"""For each beat but the last, which only asks a question."""
+"""Claims for each beat except the last, which only asks a question."""
 
 
 def facts(world):
@@ -39,9 +40,9 @@ def facts(world):
 
 @pytest.mark.quick_rows("federated-masked-sum", "federated-old-answer")
 @pytest.mark.parametrize("key", [key for key, scenario in builtin().items() if scenario.system == "federated_learning"])
-def test_each_beat_is_true_at_its_own_time(key):
+def test_beat_claims_hold_at_beat_time(key):
     playing = prepare(builtin()[key], keep=False)
     for beat, claim in zip(builtin()[key].story("en")[:-1], CLAIMS[key.removeprefix("federated-")], strict=True):
-        playing.live(beat["at_ns"] + 1)  # with the actions of that instant
+        playing.live(beat["at_ns"] + 1)  # include the actions at that instant
         found = facts(playing._simulation.cluster)
         assert {name: found[name] for name in claim} == claim, beat["title"]

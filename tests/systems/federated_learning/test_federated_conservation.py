@@ -16,7 +16,7 @@ ROUGH = SMALL | {"nemesis": {"rate_per_s": 3, "mean_duration_ms": 300, "spare": 
 
 
 def check(scenario):
-    """The figures at the end of a run that adds up ten times a second."""
+    """Checks ten times per simulated second that the counts add up, and returns the final metrics."""
     playing = prepare(scenario, keep=False)
     for at_ns in range(S // 10, scenario.duration_ns + 1, S // 10):
         playing.live(at_ns)
@@ -30,7 +30,7 @@ def check(scenario):
 
 
 @pytest.mark.parametrize("some", seeds(4, 120))
-def test_the_selections_add_up_at_any_time_under_a_nemesis(some):
+def test_outcomes_always_sum_to_selections_under_faults(some):
     runs = [check(document(ROUGH | KINDS[seed % len(KINDS)], 6, seed=seed)) for seed in some]
     assert all(any(found[outcome] for found in runs) for outcome in OUTCOMES)
 

@@ -1,7 +1,8 @@
-"""The accuracies of a reference in plain numpy, each the mean of seeds 0 to 9 with the standard deviation of one run.
+"""Compares accuracies with a reference implementation in plain numpy. Each value is the mean over seeds 0 to 9, with the standard
+deviation of one run.
 
-20 clients, a learning rate of 0.1, batches of 10, 5 epochs. The reference has the same digits and shards, but picks clients and batches
-by chance of its own: a mean of ten seeds may differ by three of its standard errors.
+20 clients, learning rate 0.1, batch size 10, 5 epochs. The reference has the same digits and shards, but picks clients and batches with
+its own RNG, so a mean of ten seeds may differ by three standard errors.
 """
 
 from statistics import fmean
@@ -35,19 +36,19 @@ def holds(name: str, rounds: int) -> None:
 
 
 @pytest.mark.proof
-def test_the_first_rounds_of_scaffold_are_those_of_the_reference():
+def test_early_scaffold_rounds_match_reference():
     holds("5 of 20, SCAFFOLD", 5)
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize("name", CURVES)
-def test_fifty_rounds_are_those_of_the_reference(name):
+def test_fifty_rounds_match_reference(name):
     holds(name, 50)
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("attackers", "aggregator", "wanted"), ATTACKED)
-def test_ten_rounds_with_liars_are_those_of_the_reference(attackers, aggregator, wanted):
+def test_ten_rounds_with_poisoning_match_reference(attackers, aggregator, wanted):
     config = {"rounds": 10, "aggregator": aggregator, "malicious": attackers, "attack": {"attackers": attackers}}
     found = fmean(summary(config, 12, seed=seed)["accuracy"] for seed in range(10))
     assert found == pytest.approx(wanted, abs=0.02 if aggregator in ("mean", "krum") else 0.01)

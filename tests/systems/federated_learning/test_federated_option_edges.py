@@ -1,4 +1,4 @@
-"""Each protective option at its defaults against the fault that it exists for, and the ties and extremes of limits."""
+"""Each protective option at its defaults against the fault that it targets, and boundary values of limits."""
 
 from math import nan
 from types import SimpleNamespace
@@ -29,13 +29,13 @@ def test_the_default_deadline_ends_a_round_with_a_dead_client_after_an_hour():
     assert (after["rounds"], after["counted"], after["missed"]) == (1, 4, 1)
 
 
-def test_a_deadline_that_nobody_meets_finishes_no_round():
+def test_no_round_completes_if_all_miss_the_deadline():
     found = summary(SMALL | {"deadline_s": 0.01}, 2)
     assert (found["rounds"], found["counted"], found["target_s"]) == (0, 0, None) and found["missed"] == 5 * found["repeats"] > 0
 
 
 @pytest.mark.parametrize(("needed", "rounds"), [(4, 2), (5, 0)])
-def test_exactly_as_many_answers_as_are_needed_suffice(needed, rounds):
+def test_exact_minimum_of_updates_completes_round(needed, rounds):
     assert summary(SMALL | {"needed": needed, "rounds": 2}, 5, DEAD_CLIENT)["rounds"] == rounds
 
 
@@ -58,6 +58,6 @@ def test_without_noise_no_epsilon_is_reported(config):
 
 
 @pytest.mark.parametrize(("values", "met"), [([nan, nan], False), ([nan, 3.0], True), ([nan, 9.0, 3.0], False)])
-def test_a_challenge_ignores_unknown_samples_and_is_not_won_without_an_epsilon(values, met):
+def test_epsilon_goal_ignores_nan_and_fails_without_samples(values, met):
     evidence = SimpleNamespace(document=document({}), samples=lambda gauge: list(enumerate(values)))
     assert _check_gauge(GaugeGoal(kind="gauge", gauge="epsilon", at_most=8), evidence)[0] == met

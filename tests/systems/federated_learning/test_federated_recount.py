@@ -1,4 +1,4 @@
-"""A naive reader recomputes the figures of a run from the rows of its trace, and agrees with the summary and the gauges."""
+"""A naive recount of a run's metrics from its trace rows agrees with the summary and the gauges."""
 
 from math import isnan
 
@@ -17,7 +17,7 @@ KINDS = [{"needed": 4}, {"privacy": {"protection": "noise", "noise": 2}}, {"frac
 
 
 def read(scenario):
-    """(the trace, every eleventh sample, the summary's figures)."""
+    """Returns (trace, every eleventh sample, summary metrics)."""
     playing, story, samples = prepare(scenario), Chronicle(scenario.facts), []
     playing._simulation.recording.at_most = None
     for segment in playing.segments():
@@ -28,7 +28,7 @@ def read(scenario):
 
 
 def attempts(story, until_ns):
-    """For each attempt at a round: (its operation, the clients that were asked, those whose update came while it lasted)."""
+    """For each attempt at a round, yields (operation, clients selected, clients whose update arrived during the attempt)."""
     updates = [event for event in story.events() if event.kind == "Update" and event.at_ns <= until_ns]
     for operation in (operation for operation in story.operations if operation["invoked_ns"] <= until_ns):
         asked = [m for m in story.messages() if m.kind == "Train" and m.sent_ns == operation["invoked_ns"]]
@@ -56,7 +56,7 @@ def check(seed):
     assert found["round_s"] == (pytest.approx(spent_s / len(done)) if done else None)
     assert (found["epsilon"] is None) == (not scenario.options.noisy)
     for sample in samples:
-        if all(row["at_ns"] != sample["t_ns"] for row in story.actions):  # a sample comes before the nemesis of its instant
+        if all(row["at_ns"] != sample["t_ns"] for row in story.actions):  # a sample precedes nemesis actions at the same instant
             check_sample(story, sample, [row for row in done if row["completed_ns"] <= sample["t_ns"]], scenario.options.noisy)
 
 

@@ -1,4 +1,4 @@
-"""The rules of a round: who is picked, what counts, what a crash does, and what it all costs."""
+"""The rules of a round: client selection, which updates count, crash handling and costs."""
 
 from base64 import b64decode
 
@@ -25,7 +25,7 @@ def test_one_full_batch_step_of_all_clients_is_centralised_gradient_descent(data
     assert found.round == 20 and np.abs(found.weights.content - textbook.descended(textbook.training(4), 20, 1.0)).max() < 1e-9
 
 
-def test_the_weights_depend_on_the_seed_and_not_on_who_answers_first():
+def test_weights_depend_on_seed_not_on_response_order():
     config = {"clients": 6, "fraction": 0.5, "training": {"epochs": 1}}
     shaken = config | {"network": {"duplicate": 0.5, "reorder": 0.5, "reorder_ms": 900}, "devices": {"spread": 5}}
     assert server(config).weights == server(shaken).weights != server(config, seed=2).weights
@@ -33,12 +33,12 @@ def test_the_weights_depend_on_the_seed_and_not_on_who_answers_first():
 
 @pytest.mark.parametrize(("fraction", "minimum", "picks"),
                          [(1.0, 2, 20), (0.25, 2, 5), (0.29, 2, 5), (0.05, 2, 2), (0.1, 7, 7), (0.5, 50, 20)])
-def test_a_round_moves_two_models_for_each_client_that_is_picked(fraction, minimum, picks):
+def test_round_transfers_two_models_per_selected_client(fraction, minimum, picks):
     found = summary(SMALL | {"clients": 20, "rounds": 2, "fraction": fraction, "minimum": minimum}, 3)
     assert (found["counted"], found["model_bytes"], found["bytes"]) == (2 * picks, 650 * 8, 2 * 2 * 650 * 8 * picks)
 
 
-def test_time_and_energy_are_those_of_training_and_of_the_radio():
+def test_time_and_energy_sum_training_and_radio_costs():
     devices = {"example_ms": 2, "spread": 0, "download_kb_s": 52, "upload_kb_s": 13, "compute_w": 3, "radio_w": 0.5}
     found = summary({"clients": 3, "rounds": 1, "training": {"epochs": 2}, "devices": devices, "stagger_ms": 0,
                      "network": {"delay": {"law": "constant", "delay_ms": 0}}}, 5)
@@ -47,7 +47,7 @@ def test_time_and_energy_are_those_of_training_and_of_the_radio():
 
 
 @pytest.mark.proof
-def test_who_misses_the_deadline_is_left_out_and_its_answers_are_dropped():
+def test_straggler_updates_past_deadline_are_dropped():
     world = played(SMALL | {"devices": {"stragglers": 1, "straggler_factor": 3}})
     found, rows = world.nodes["server-0"], [row for client in world.of("client")[:4] for row in client._rows]
     assert np.abs(found.weights.content - textbook.descended(rows, 6, 1.0)).max() < 1e-9
@@ -55,12 +55,12 @@ def test_who_misses_the_deadline_is_left_out_and_its_answers_are_dropped():
 
 
 @pytest.mark.proof
-def test_a_client_that_drops_out_is_back_in_later_rounds():
+def test_dropped_out_client_rejoins_later_rounds():
     found = server(SMALL | {"clients": 20, "rounds": 10, "devices": {"dropout": 0.3}})
     assert np.mean([score.answers for score in found.curve[1:]]) == pytest.approx(14, abs=1.5) and not found.stale
 
 
-def test_a_round_with_too_few_answers_is_repeated():
+def test_round_with_too_few_updates_is_retried():
     found = server(SMALL | {"needed": 5}, actions=[(0.1, "crash", "client-2"), (2, "restart", "client-2")])
     assert (found.repeats, found.weights) == (2, server(SMALL).weights)
 
@@ -69,21 +69,21 @@ def test_a_round_with_too_few_answers_is_repeated():
                                    (1.2, "crash_at", "server-0", {"point": "aggregated"})], ids=["timed", "collecting", "aggregated"])
 @pytest.mark.parametrize("more", [{}, {"algorithm": "scaffold", "fraction": 0.6}, {"secure": {"enabled": True}},
                                   {"privacy": {"protection": "noise"}}], ids=["fedsgd", "scaffold", "masks", "noise"])
-def test_a_server_that_dies_in_a_round_repeats_it_and_ends_with_the_same_weights(more, fault):
+def test_server_crash_retries_round_and_yields_same_weights(more, fault):
     config = SMALL | {"rounds": 3, "training": {"epochs": 1, "batch": 100}, "pause_s": 0.4} | more
     found, undisturbed = server(config, actions=[fault, (3, "restart", "server-0")]), server(config)
     assert (found.repeats, found.weights, found.curve) == (1, undisturbed.weights, undisturbed.curve)
 
 
-def test_answers_that_were_on_their_way_during_a_crash_do_not_count_in_the_repeated_round():
+def test_updates_in_flight_during_crash_are_ignored_in_retried_round():
     found = server(SMALL | {"deadline_s": 5}, actions=[(0.2, "crash", "server-0"), (0.3, "restart", "server-0")])
     assert (found.stale, found.curve) == (5, server(SMALL).curve)
 
 
-def test_scaffold_is_that_of_its_paper():
+def test_scaffold_matches_paper():
     world = played({"clients": 4, "rounds": 4, "algorithm": "scaffold", "data": {"split": "shards"}, "devices": {"stragglers": 1},
                     "deadline_s": 3, "training": {"batch": None, "epochs": 3, "learning_rate": 0.5}})
-    hands = [list(client._rows) for client in world.of("client")[:3]]  # the last one is always late
+    hands = [list(client._rows) for client in world.of("client")[:3]]  # the last client always misses the deadline
     weights, control, own = np.zeros(650), np.zeros(650), np.zeros((3, 650))
     for _ in range(4):
         local = np.tile(weights, (3, 1))
@@ -118,25 +118,25 @@ def test_krum_takes_the_update_nearest_to_its_neighbours(malicious):
 
 
 @pytest.mark.parametrize(("attackers", "stands"), [(2, True), (3, False)])
-def test_a_trimmed_mean_stands_as_many_liars_as_it_cuts_off(attackers, stands):
+def test_trimmed_mean_tolerates_attackers_up_to_trim_count(attackers, stands):
     found = server(SMALL | {"clients": 10, "aggregator": "trimmed_mean", "attack": {"attackers": attackers, "scale": 100}})
     assert found.accuracy > 0.7 if stands else found.accuracy < 0.2
 
 
-def test_arrows_of_updates_in_a_plane_keep_lengths_and_angles():
+def test_projection_preserves_coplanar_lengths_and_angles():
     plane = np.linalg.qr(np.random.default_rng(1).normal(size=(650, 2)))[0].T
     arrows, step = projected("abcde", UPDATES @ plane, aggregation.mean(UPDATES @ plane, [1] * 5), robust=False)
     flat = np.array([[arrow.x, arrow.y] for arrow in arrows])
     assert flat @ flat.T == pytest.approx(UPDATES @ UPDATES.T, abs=0.05) and [step.x, step.y] == pytest.approx(flat.mean(axis=0), abs=1e-3)
 
 
-def test_a_liar_points_the_other_way_and_the_median_ignores_it():
+def test_poisoned_update_is_reversed_and_median_ignores_it():
     found = server(SMALL | {"clients": 10, "rounds": 1, "aggregator": "median", "attack": {"attackers": 1}})
     assert [(arrow.x > 0, arrow.kept) for arrow in found.directions] == [(False, False), *[(True, True)] * 9]
 
 
 @pytest.mark.parametrize("how", ["reverse", "noise", "labels"])
-def test_a_client_can_be_made_to_lie_and_remembers_the_model_before(how):
+def test_attack_action_poisons_updates_and_saves_prior_model(how):
     # Forged updates are scaled by 50 and cost over 0.7 of accuracy. Training on wrong labels is not scaled, and costs 0.11 here.
     harm = 0.1 if how == "labels" else 0.5
     lies = [(2, "attack", f"client-{number}", {"how": how, "scale": 50}) for number in range(3)]
@@ -147,18 +147,18 @@ def test_a_client_can_be_made_to_lie_and_remembers_the_model_before(how):
 
 
 @pytest.mark.proof
-def test_a_liar_can_be_made_honest_before_its_first_lie():
+def test_attack_can_be_cancelled_before_it_starts():
     config = SMALL | {"attack": {"attackers": 1, "from_round": 3}}
     assert server(config, actions=[(1, "attack", "client-0", {"how": "none"})]).weights == server(SMALL).weights != server(config).weights
 
 
-def test_the_model_in_the_trace_recognises_what_the_real_one_does():
+def test_trace_snapshot_matches_full_model_accuracy():
     found, rows = server(SMALL), textbook.held_out(1)
     weights = np.frombuffer(b64decode(found.model.weights), np.int8) * found.model.scale
     assert (textbook.probabilities(weights, rows).argmax(axis=1) == textbook.Y[rows]).mean() == pytest.approx(found.accuracy, abs=0.01)
 
 
-def test_a_finished_training_can_go_on():
+def test_finished_training_can_resume():
     assert server(SMALL | {"rounds": 2}, actions=[(10, "train", "server-0", {"rounds": 4})]).curve == server(SMALL).curve
 
 
@@ -170,6 +170,6 @@ def test_a_finished_training_can_go_on():
     ({"secure": {"enabled": True}, "aggregator": "median"}, "weighted mean"),
     ({"privacy": {"protection": "noise"}, "algorithm": "scaffold"}, "control variates"),
     ({"algorithm": "fedprox", "training": {"mu": 21}}, "weights diverge")])
-def test_options_that_do_not_go_together_are_refused(config, message):
+def test_incompatible_options_are_rejected(config, message):
     with pytest.raises(Mistake, match=message):
         document(config)

@@ -1,4 +1,4 @@
-"""What the texts of the built-in scenarios say is so."""
+"""Checks the claims in the built-in scenarios' texts."""
 
 from functools import cache
 
@@ -12,7 +12,7 @@ from tests.systems.federated_learning.learning import server
 
 
 class Played:
-    """A Scenario as it is at its end, or at one of its beats."""
+    """The state of a Scenario at its end or at one of its beats."""
 
     def __init__(self, document, until_ns: int | None = None):
         playing = prepare(document, keep=False)
@@ -44,7 +44,7 @@ def rounds_at_beats(key: str) -> list[int]:
 
 
 def lanes(key: str) -> list[Played]:
-    """Those of its last beat."""
+    """The runs compared in the scenario's last beat."""
     compared = scenario(key).story("en")[-1]["turn"]["compare"]
     return [Played(with_config(scenario(key), lane["config"])) if lane["config"] else played(key) for lane in compared]
 
@@ -129,5 +129,5 @@ CHECKS = {check.__name__.replace("_", "-"): check for check in (
 @pytest.mark.proof
 @pytest.mark.parametrize("key",
                          [key.removeprefix("federated-") for key, scenario in builtin().items() if scenario.system == "federated_learning"])
-def test_what_a_scenario_says_is_so(key):
+def test_scenario_claims_hold(key):
     CHECKS[key]()

@@ -1,4 +1,4 @@
-"""Whatever breaks, no promise is broken and the training comes to its end."""
+"""Under faults, no invariant is violated and training completes."""
 
 import numpy as np
 import pytest
@@ -23,7 +23,7 @@ ROUGH = {"nemesis": {"rate_per_s": 3, "mean_duration_ms": 300, "spare": "nobody"
 @pytest.mark.proof
 @pytest.mark.parametrize("some", seeds(3, 200))
 @pytest.mark.parametrize("kind", KINDS)
-def test_whatever_breaks_the_training_ends_and_keeps_its_promises(kind, some):
+def test_training_completes_and_invariants_hold_under_faults(kind, some):
     for seed in some:
         world = played(SMALL | ROUGH | KINDS[kind], 60, seed=seed)
         found = world.nodes["server-0"]
@@ -34,7 +34,7 @@ def test_whatever_breaks_the_training_ends_and_keeps_its_promises(kind, some):
             assert np.abs(np.mean([control.content for control in own], axis=0) - found._control.content).max() < 1e-12, seed
 
 
-def test_a_server_that_sends_the_model_twice_is_caught_by_its_bytes(monkeypatch):
+def test_byte_invariant_catches_model_sent_twice(monkeypatch):
     train = server.Train
     monkeypatch.setattr(server, "Train", lambda number, began_ns, weights, _control,
                         at_ns: train(number, began_ns, weights, weights, at_ns))

@@ -1,4 +1,4 @@
-"""Softmax regression as a textbook writes it, in plain numpy with BLAS: what the system's own arithmetic is held against."""
+"""Textbook softmax regression in plain numpy with BLAS: the reference implementation for the system's arithmetic."""
 
 from importlib.resources import files
 

@@ -1,4 +1,6 @@
-"""Random setups of the load balancer under random faults, with every row that they export. It has no nemesis: this stands for one."""
+"""Random load balancer setups under random faults, with every exported row. The load balancer has no nemesis, so this module substitutes
+for one.
+"""
 
 import random
 from dataclasses import dataclass
@@ -52,7 +54,7 @@ def finish(options, actions=(), seed=1, warm_up_ns=0, duration_ns=DURATION_NS, i
 
 @cache
 def faulty_run(seed):
-    """Some of them have a warm-up, and some a graceful stop."""
+    """Some runs have a warm-up, and some a graceful stop."""
     draw = random.Random(seed)
     options = drawn_options(draw, draw.choice(STRATEGIES[:8])) | {"graceful_stop_s": draw.choice([None, None, 0.02, 5])}
     options["timeout_ms"] = draw.choice([options["timeout_ms"], None, 400])

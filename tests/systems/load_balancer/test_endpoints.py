@@ -1,4 +1,4 @@
-"""Classes of requests that are the endpoints of a recording."""
+"""Request classes defined by the endpoints of a recording."""
 
 import random
 from typing import Any
@@ -22,7 +22,7 @@ BY_ENDPOINT = [{"endpoint": "POST /orders", "priority": 5}, {"endpoint": "GET /o
 
 
 def recording(rows: int = 1000, **changes: Any) -> Recording:
-    """A second of requests for ENDPOINTS; each request's work tells the place of its endpoint: 1 ms, 2 ms, ..."""
+    """One second of requests for ENDPOINTS. A request's demand identifies its endpoint's position: 1 ms, 2 ms, ..."""
     draw = np.random.default_rng(1)
     endpoint = draw.choice(len(ENDPOINTS), rows, p=SHARES)
     known = {"demand_ns": (1 + endpoint) * MS, "endpoint": endpoint, "endpoints": ENDPOINTS} | changes
@@ -49,20 +49,20 @@ def test_a_class_has_exactly_the_requests_for_its_endpoint() -> None:
     assert [row["latency_ms"]["p50"] >= work for row, work in zip(told, (3, 1, 2), strict=True)] == [True] * 3
 
 
-def test_the_work_of_a_class_is_a_factor_on_what_was_recorded() -> None:
+def test_class_demand_scales_recorded_service_time() -> None:
     run = played({"servers": [{"count": 500}], "strategy": {"name": "least_connections"}, "classes": [
         {"endpoint": "POST /orders", "demand": 10}, {"name": "other"}]}, recording())
     assert run.summary()["classes"][0]["latency_ms"]["max"] == pytest.approx(30)
 
 
-def test_requests_without_a_class_of_their_own_are_shared_out_among_the_others() -> None:
+def test_unmatched_requests_are_split_among_catch_all_classes() -> None:
     run = played({"servers": [{"count": 8}], "classes": [
         {"name": "few", "share": 1}, {"endpoint": "GET /", "share": 9}, {"name": "many", "share": 3}]}, recording(8000))
     few, root, many = (row["sent"] for row in run.summary()["classes"])
     assert root == np.count_nonzero(recording(8000).endpoint == 1) and few / (few + many) == pytest.approx(0.25, abs=0.03)
 
 
-def test_an_endpoint_can_have_servers_of_its_own() -> None:
+def test_endpoint_can_have_dedicated_servers() -> None:
     run = played({"servers": [{"count": 3}, {"count": 2}], "strategy": {"name": "round_robin"}, "classes": [
         {"endpoint": "POST /orders", "group": 2}, {"name": "other", "group": 1}]}, recording())
     assert {(row["kind"], row["server"]) for row in requests(run)} == {(0, 3), (0, 4), (1, 0), (1, 1), (1, 2)}
@@ -79,7 +79,7 @@ def test_kernel_and_oracle_agree_on_endpoints(strategy: str) -> None:
         assert compare(options, seed, drawn_actions(draw, S, 10), S, {KEY: made}) > 10
 
 
-def test_endpoints_that_are_only_told_apart_run_lean_and_cost_an_experiment_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_label_only_classes_use_lean_kernel_and_do_not_affect_experiments(monkeypatch: pytest.MonkeyPatch) -> None:
     made, plain = recording(), {"servers": [{"count": 3}], "classes": [{"endpoint": "GET /"}, {"name": "other"}]}
     run = played(plain, made)
     assert lean.is_plain(run.state) and compare(REPLAY | plain, 1, [], S, {KEY: made}) > 900
@@ -90,8 +90,8 @@ def test_endpoints_that_are_only_told_apart_run_lean_and_cost_an_experiment_noth
     assert replicate(run.config, 1, order).scalars == alike.scalars
 
 
-def test_the_load_of_a_recording_counts_what_its_classes_make_of_it() -> None:
-    """All work together is 1.75 s in a second: two servers are enough, unless one endpoint is ten times the work."""
+def test_recorded_load_includes_class_demand_factors() -> None:
+    """Total demand is 1.75 s per second: two servers suffice, unless one endpoint's demand is multiplied by ten."""
     def stable(demand: float) -> bool:
         classes = [{"endpoint": "GET /", "demand": demand}, {"name": "other"}]
         return bool(played({"servers": [{"count": 3}], "classes": classes}, recording()).summary()["stable"])
@@ -104,7 +104,7 @@ def test_the_load_of_a_recording_counts_what_its_classes_make_of_it() -> None:
     ([{"endpoint": "GET /"}, {"endpoint": "GET /nothing"}, {}], {}, "config.classes.1.endpoint", "no requests for GET /nothing"),
     ([{"endpoint": "GET /"}], {}, "config.classes", "Add a catch-all class"),
 ])
-def test_a_recording_that_does_not_suit_the_classes_is_refused(classes: list, changes: dict, field: str, said: str) -> None:
+def test_recording_incompatible_with_classes_is_rejected(classes: list, changes: dict, field: str, said: str) -> None:
     with pytest.raises(InputMissing, match=said) as wrong:
         played({"classes": classes}, recording(**changes))
     assert wrong.value.field == field
@@ -115,11 +115,11 @@ def test_a_recording_that_does_not_suit_the_classes_is_refused(classes: list, ch
     (REPLAY | {"classes": [{"endpoint": "GET /"}, {"endpoint": "GET /"}, {}]}, "Two classes have the same endpoint"),
     (REPLAY | {"classes": [{"endpoint": "GET /", "share": 1}, {"share": 0}]}, "share above 0"),
 ])
-def test_classes_that_make_no_sense_are_refused(options: dict, said: str) -> None:
+def test_invalid_classes_are_rejected(options: dict, said: str) -> None:
     with pytest.raises(ValueError, match=said):
         balancer(options)
 
 
-def test_a_class_without_an_endpoint_is_written_as_it_always_was() -> None:
+def test_unset_endpoint_is_not_serialized() -> None:
     written = balancer({"classes": [{"name": "page"}]}).config.model_dump(mode="json")["classes"]
     assert written == [{"name": "page", "share": 1.0, "demand": 1.0, "priority": 0, "group": None}]

@@ -1,4 +1,4 @@
-"""Until there is machine code, the kernel runs in plain Python, and nobody can tell from the Trace."""
+"""Until the kernel is compiled, it runs in plain Python and produces an identical Trace."""
 
 import random
 from dataclasses import replace
@@ -24,7 +24,7 @@ TRAFFIC = [key for key, document in builtin().items() if document.system == "loa
 
 @pytest.fixture(autouse=True)
 def uncompiled(monkeypatch):
-    """Another process compiles, and has not come far: whether there is machine code."""
+    """Simulates compilation in progress in another process. Returns a mutable flag for whether the compiled kernel is available."""
     there = [False]
     monkeypatch.setattr(compiled, "elsewhere", [True])
     monkeypatch.setattr(compilation, "is_there", lambda _strategy, _state: there[0])
@@ -39,7 +39,7 @@ def after_a_second(options):
 
 
 def digest(key):
-    """Of the built-in scenario, and whether the last of it was interpreted."""
+    """The digest of a built-in scenario, and whether the end of the run was interpreted."""
     playing = play.prepare(builtin()[key])
     for _segment in playing.segments():
         pass
@@ -48,12 +48,12 @@ def digest(key):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", ["one-slow-server", "closed-or-open", "garbage-collection"])
-def test_a_scenario_has_the_same_trace_without_machine_code(key):
+def test_interpreted_trace_matches_golden_digest(key):
     assert digest(key) == (digests.frozen()["digests"][key]["1"], True)
 
 
 @pytest.mark.proof
-def test_a_run_changes_over_to_machine_code_between_two_windows(uncompiled, monkeypatch):
+def test_run_switches_to_compiled_kernel_between_windows(uncompiled, monkeypatch):
     monkeypatch.setattr(simulation, "WORTH_A_LOOK", 0)
     playing = play.prepare(builtin()["crash-at-the-peak"])
     found = []
@@ -65,7 +65,7 @@ def test_a_run_changes_over_to_machine_code_between_two_windows(uncompiled, monk
 
 
 @pytest.mark.proof
-def test_the_numbers_of_a_run_that_keeps_no_request_are_the_same(uncompiled):
+def test_summary_only_run_is_same_interpreted_and_compiled(uncompiled):
     told = []
     for uncompiled[0] in (False, True):
         playing = play.prepare(builtin()["bounded-queues"], keep=False)
@@ -75,7 +75,7 @@ def test_the_numbers_of_a_run_that_keeps_no_request_are_the_same(uncompiled):
     assert told[0] == told[1]
 
 
-def test_a_strategy_may_ask_its_arrays_what_only_numpy_knows(monkeypatch):
+def test_interpreted_strategy_can_use_numpy_methods(monkeypatch):
     def pick(k, now_ns, source, servers, count, in_flight, weight, truth, table, memory, shared, params, key):
         return servers[in_flight[servers[:count]].argmin()]
 
@@ -85,20 +85,20 @@ def test_a_strategy_may_ask_its_arrays_what_only_numpy_knows(monkeypatch):
     assert requests(after_a_second(lowest)) == told != []
 
 
-def test_what_is_too_large_for_plain_python_says_so():
+def test_large_run_raises_not_compiled():
     busy = with_config(builtin()["calm"], {"arrivals": {"rate_per_s": 100_000}})
     with pytest.raises(compiled.NotCompiled):
         play.prepare(busy)
 
 
-def test_an_experiment_waits_for_machine_code():
+def test_experiment_requires_compiled_kernel():
     with pytest.raises(compiled.NotCompiled):
         record(builtin()["calm"], 1, 0, {})
 
 
-def test_machine_code_is_found_where_it_was_kept(tmp_path, monkeypatch):
+def test_compiled_kernel_is_found_in_cache_dir(tmp_path, monkeypatch):
     monkeypatch.undo()
-    run = balancer({})  # compiles, unless somebody has
+    run = balancer({})  # compiles unless already cached
     assert compilation.is_there(run.strategy, run.state)
     monkeypatch.setattr("simulator.parts.jit.compilation._seen", set())
     monkeypatch.setattr(config, "CACHE_DIR", str(tmp_path))
@@ -107,7 +107,7 @@ def test_machine_code_is_found_where_it_was_kept(tmp_path, monkeypatch):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", TRAFFIC)
-def test_every_scenario_has_the_same_trace_without_machine_code(key):
+def test_all_interpreted_traces_match_golden_digests(key):
     assert digest(key) == (digests.frozen()["digests"][key]["1"], True)
 
 
@@ -116,10 +116,10 @@ def test_every_scenario_has_the_same_trace_without_machine_code(key):
     "sticky_cookie-least_connections-1 seeds", "first-1 seeds")
 @pytest.mark.parametrize("tried", seeds(1, 20))
 @pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
-def test_interpreted_kernel_and_oracle_agree_whatever_happens(strategy, tried):
+def test_interpreted_kernel_matches_oracle_under_faults(strategy, tried):
     over = 0
     for seed in range(tried[0], tried[-1] + 10):
-        if seed in tried or over <= 5 * len(tried):  # of some draws nothing is over by then
+        if seed in tried or over <= 5 * len(tried):  # in some random setups no request has finished by then
             draw = random.Random(f"interpreted {strategy} {seed}")
             over += compare(drawn_options(draw, strategy), seed, drawn_actions(draw, S // 4, 8), S // 4)
     assert over > 5 * len(tried)

@@ -1,4 +1,4 @@
-"""A run is stable where no queue keeps growing, and served where its requests are answered as well."""
+"""A run is stable if no queue keeps growing, and served if its requests also succeed."""
 
 import numpy as np
 import pytest
@@ -15,11 +15,11 @@ from tests.systems.truth import config, scenario
 
 SERVERS = 8
 LONG = config(40.0, [{"count": 8, "slots": 64}], "least_connections", {"law": "exponential", "mean_ms": 5000})
-"""A third of the slots work on requests of 5 s; nobody ever waits."""
+"""Requests of 5 s keep a third of the slots busy; no request is ever queued."""
 
 
 def replayed(load: float, seed: int, **more) -> dict:
-    """The summary of a minute of recorded requests that ask for so much of what the servers can do."""
+    """The summary of replaying one minute of recorded requests at `load` times the servers' capacity."""
     draw = np.random.default_rng(seed)
     arrival = np.sort(draw.integers(0, 60 * S, 5000))
     demand = draw.exponential(1.0, 5000)
@@ -31,19 +31,19 @@ def replayed(load: float, seed: int, **more) -> dict:
     return playing.summary()
 
 
-def test_a_run_that_refuses_most_requests_has_short_queues_and_serves_nobody():
+def test_run_rejecting_most_requests_is_stable_but_not_served():
     summary = outcome(scenario(config(40.0, [{"count": 10, "queue_limit": 3}]), 60))
     assert (summary["stable"], summary["served"]) == (True, False) and "failed; the limit is" in summary["service"]
 
 
 @pytest.mark.parametrize("tried", seeds(3, 100))
-def test_long_answers_without_a_queue_are_served(tried):
+def test_long_requests_without_queueing_are_served(tried):
     for seed in tried:
         summary = outcome(scenario(LONG, 60), seed)
         assert (summary["stable"], summary["served"]) == (True, True), (seed, summary["stability"], summary["service"])
 
 
-def test_a_judge_that_took_work_for_waiting_would_fail_here(monkeypatch):
+def test_counting_in_service_as_queued_is_caught(monkeypatch):
     monkeypatch.setattr(queues, "of_levels", lambda levels, state: levels)
     monkeypatch.setattr(queues, "at_servers", lambda state: state.nodes["queued"] + state.nodes["slots"] - state.nodes["free"])
     assert any(not outcome(scenario(LONG, 60), seed)["stable"] for seed in range(1, 4))
@@ -54,7 +54,7 @@ def test_a_judge_that_took_work_for_waiting_would_fail_here(monkeypatch):
 @pytest.mark.parametrize("more", [
     {}, {"strategy": {"name": "round_robin"}}, {"timeout_ms": 60_000.0, "balancers": {"kind": {"name": "layer_7"}}},
 ], ids=["as it comes", "round robin", "behind a proxy"])
-def test_a_replay_is_beyond_the_servers_from_100_percent_on(more, tried):
+def test_replay_is_unstable_above_100_percent_load(more, tried):
     for seed in tried:
         over, under = replayed(1.03, seed, **more), replayed(0.9, seed, **more)
         assert (over["stable"], over["served"], over["latency_ms"]["p99"]) == (False, False,
@@ -67,12 +67,12 @@ def test_a_replay_is_beyond_the_servers_from_100_percent_on(more, tried):
     ({}, [{"at_ns": 0, "kind": "crash", "target": f"server-{number}"} for number in range(2)]),
     ({"service": {"law": "deterministic", "mean_ms": 90_000}}, []),
 ], ids=["everybody gives up", "every server is down", "no answer comes in time"])
-def test_a_run_in_which_nobody_was_answered_is_not_served(more, actions):
+def test_run_without_successful_requests_is_not_served(more, actions):
     summary = outcome(scenario(config(5.0, [{"count": 2}]) | more, 10, 0, actions))
     assert summary["ok"] == 0 and summary["served"] is False and "no request succeeded" in summary["service"]
 
 
-def test_an_objective_is_held_against_the_run_and_says_when_the_budget_went():
+def test_slo_is_checked_and_error_budget_burn_is_reported():
     document = scenario(config(5.0, [{"count": 10}], "least_connections"), 60)
     kept, missed = (outcome(parse(document.document() | {"objective": {"percentile": 0.9, "below_ms": limit}}))["objective"]
                     for limit in (10_000, 500))

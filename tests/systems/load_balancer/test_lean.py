@@ -1,4 +1,4 @@
-"""A Config that leaves features out runs the lean kernel, which does to the last byte what the whole one does."""
+"""A Config without optional features runs the lean kernel, whose results are byte-identical to the full kernel's."""
 
 import random
 from typing import Any
@@ -15,7 +15,7 @@ STRATEGIES = ("random", "round_robin", "power_of_two", "least_connections", "pea
 
 
 def drawn(draw: random.Random, strategy: str) -> dict[str, Any]:
-    """A random Config that leaves out all that the lean kernel does without."""
+    """A random Config that uses only features of the lean kernel."""
     servers = [{"count": draw.randint(1, 8), "slots": draw.randint(1, 3), "speed": draw.choice([0.5, 1, 2]),
                 "queue_limit": draw.choice([None, 0, 5])} for _ in range(draw.randint(1, 3))]
     return {"arrivals": draw.choice(ARRIVALS[:4]), "service": draw.choice(SERVICES), "strategy": {"name": strategy}, "servers": servers,
@@ -24,7 +24,7 @@ def drawn(draw: random.Random, strategy: str) -> dict[str, Any]:
 
 
 def story(options: dict[str, Any], actions: list[Action]) -> tuple[Any, ...]:
-    """All that is seen of a run, and which Actions were refused."""
+    """All observable results of a run, and which Actions were refused."""
     run: LoadBalancer = balancer(options, S)
     refused = [do(run, action.at_ns, action.kind, action.target, **action.params) for action in actions]
     run.advance(S)
@@ -33,7 +33,7 @@ def story(options: dict[str, Any], actions: list[Action]) -> tuple[Any, ...]:
 
 @pytest.mark.proof
 @pytest.mark.parametrize("strategy", STRATEGIES)
-def test_the_lean_kernel_does_what_the_oracle_and_the_whole_kernel_do(strategy: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lean_kernel_matches_oracle_and_full_kernel(strategy: str, monkeypatch: pytest.MonkeyPatch) -> None:
     draw = random.Random(f"lean {strategy}")
     for seed in range(3):
         options, actions = drawn(draw, strategy), drawn_actions(draw, S, 12)
@@ -45,7 +45,7 @@ def test_the_lean_kernel_does_what_the_oracle_and_the_whole_kernel_do(strategy: 
             assert story(options, actions) == told
 
 
-def test_a_balancer_that_crashes_takes_the_run_to_the_whole_kernel() -> None:
+def test_balancer_crash_switches_to_full_kernel() -> None:
     options = {"balancers": {"count": 2}}
     crashes = [Action(S // 2, "crash", "balancer-1", {}), Action(S * 3 // 4, "restart", "balancer-1", {})]
     assert compare(options, 1, crashes, S) > 100

@@ -1,4 +1,4 @@
-"""What a beat of a built-in scenario claims is true at the beat's own time."""
+"""The claims in each beat of a built-in scenario hold at the time of that beat."""
 
 from types import SimpleNamespace
 
@@ -71,7 +71,7 @@ CLAIMS = {
     "timeouts": {"Clients time out": lambda s: s.per_s["failed"] > 50,
                  "no response arrives in time": lambda s: s.per_s["ok"] == 0 and s.busy == 20},
 }
-"""Scenario -> a phrase of one of its beats -> whether the state at that beat bears it out."""
+"""Scenario -> phrase from one of its beats -> predicate on the state at that beat."""
 
 
 def counts(keyframe):
@@ -80,7 +80,7 @@ def counts(keyframe):
 
 
 def state_at(key, at_ns):
-    """After the actions of that instant. Rates are those of the last WINDOW_NS."""
+    """The state after the actions at `at_ns`. Rates are measured over the last WINDOW_NS."""
     playing = prepare(builtin()[key])
     playing.live(at_ns - WINDOW_NS)
     before = counts(playing.measuring.keyframe())
@@ -102,7 +102,7 @@ def test_every_scenario_has_claims():
 
 @pytest.mark.quick_rows("black-hole", "bursts", "garbage-collection", "layer-4-and-layer-7", "outlier-ejection")
 @pytest.mark.parametrize("key", CLAIMS)
-def test_a_beat_is_true_at_its_own_time(key):
+def test_beat_claims_hold_at_beat_time(key):
     for phrase, holds in CLAIMS[key].items():
         (beat,) = (beat for beat in builtin()[key].story("en") if phrase in beat["text"])
         state = state_at(key, beat["at_ns"])

@@ -1,4 +1,6 @@
-"""Every preset and protective feature against the fault that it exists for, and ties between timers. Expected times are arithmetic."""
+"""Every preset and protective feature against the fault that it targets, and ties between timers. Expected times are calculated
+analytically.
+"""
 
 import pytest
 
@@ -14,12 +16,12 @@ from tests.systems.load_balancer.steady import STEADY, chosen
 from tests.systems.load_balancer.twins import balancer, compare, do, requests
 
 TEN = STEADY | {"servers": [{"count": 10}], "detection_ms": 3_600_000}
-"""100 requests/s of 1 ms each, in turn to ten servers. Only the feature under test detects a crash."""
+"""100 requests/s of 1 ms each, round robin over ten servers. Only the feature under test detects a crash."""
 ONE = STEADY | {"arrivals": {"law": "deterministic", "rate_per_s": 1}, "service": {"law": "deterministic", "mean_ms": 100}}
 """A request of 100 ms every second."""
 OVERLOAD = STEADY | {"arrivals": {"law": "deterministic", "rate_per_s": 200}, "service": {"law": "deterministic", "mean_ms": 10},
                      "servers": [{"count": 1}]}
-"""Twice what the server can do."""
+"""Twice the server's capacity."""
 BY_KEY = {preset.key: preset for preset in PRESETS}
 FAULT_NS = S + 5 * MS
 
@@ -96,7 +98,7 @@ def test_a_response_at_or_after_the_timeout_passes_neither_its_check_nor_the_nex
     ("load_balancer", {"arrivals": {"law": "bursty", "low_rate_per_s": 2000}}, "config.arrivals.high_rate_per_s"),
     ("raft", {"network": {"delay": {"law": "exponential", "minimum_ms": 10}}}, "config.network.delay.mean_ms"),
 ], ids=str)
-def test_options_that_contradict_each_other_are_refused_even_if_one_is_a_default(system, config, field):
+def test_conflicting_options_are_rejected_including_defaults(system, config, field):
     with pytest.raises(Mistake) as refused:
         scenario(config, system)
     assert refused.value.field == field
@@ -127,7 +129,7 @@ def test_haproxy_retries_refused_connections():
     failed = [
         simulated(preset("haproxy") | more, 12, (FAULT_NS, "crash", "server-0")).summary()["failed"] for more in ({}, {"retries": {}})
     ]
-    assert failed[0] <= 2 and failed[1] > 50  # four refusals in a row have a chance of 1 in 10,000
+    assert failed[0] <= 2 and failed[1] > 50  # four consecutive refusals have a probability of 1 in 10,000
 
 
 def test_nginx_hides_a_crash_and_tries_the_server_again_after_ten_seconds():
@@ -165,7 +167,7 @@ def test_aws_fails_open_when_every_server_is_unhealthy(key):
 # Protective features, with only the option that switches them on
 
 
-def test_the_default_detection_time_loses_half_a_second_of_a_server_s_share():
+def test_default_detection_time_loses_500_ms_of_server_traffic():
     assert simulated(STEADY, 3, (FAULT_NS, "crash", "server-0")).summary()["failed"] == 10
 
 
@@ -188,7 +190,9 @@ def test_one_retry_hides_a_crash():
     ({}, 2800, 3000), ({"bucket": 0.2}, 380, 400), ({"bucket": 0, "bucket_rate_per_s": 0}, 100, 100),
     ({"budget": 0.2}, 500, 1500), ({"budget": 0, "concurrent_at_least": 0}, 0, 0)], ids=str)
 def test_retry_limits_bound_the_retries_of_an_outage(limit, fewest, most):
-    """1,000 requests in 10 s. The bucket has 100 tokens, and gets 10 a second and 0.2 a request. The budget lets three wait at once."""
+    """1,000 requests in 10 s. The bucket has 100 tokens, and gains 10 per second and 0.2 per request. The budget allows three pending
+    retries at once.
+    """
     run = simulated(TEN | {"servers": [{"count": 1}], "retries": {"retries": 3} | limit}, 10, (0, "crash", "server-0"))
     assert fewest <= sum(row["attempt"] > 0 for row in requests(run)) <= most
 
@@ -218,7 +222,7 @@ def test_without_a_limit_the_overload_is_unstable():
     assert (summary["stable"], summary["failed"], summary["in_system"]) == (False, 0, 801)
 
 
-def test_a_breaker_of_zero_refuses_everything():
+def test_zero_breaker_limit_rejects_all():
     summary = simulated(TEN | {"breakers": {"max_requests": 0}}, 1).summary()
     assert (summary["outcomes"]["overflow"], summary["ok"], summary["latency_ms"]["p50"], summary["served"]) == (100, 0, None, False)
 
@@ -249,7 +253,7 @@ def test_a_standby_takes_over_after_its_failover_time():
 
 
 @pytest.mark.parametrize(("limit_ms", "failed"), [(94.999, 1), (95, 0), (None, 0)])
-def test_the_draining_limit_fails_only_what_is_left_after_it(limit_ms, failed):
+def test_drain_timeout_fails_only_unfinished_requests(limit_ms, failed):
     assert simulated(ONE | {"drain_limit_ms": limit_ms}, 1.5, (FAULT_NS, "drain", "server-0")).summary()["failed"] == failed
 
 
@@ -293,7 +297,7 @@ def test_a_retry_that_is_never_sent_is_not_reported():
 
 
 @pytest.mark.parametrize(("base_ms", "back_ns"), [(590, 2 * S), (590.001, 3 * S), (1000, 3 * S)])
-def test_an_ejection_ends_at_the_first_sweep_that_is_not_too_early(base_ms, back_ns):
+def test_ejection_ends_at_first_sweep_after_expiry(base_ms, back_ns):
     options = TEN | {"outliers": {"on": True, "interval_ms": 1000, "base_ejection_ms": base_ms}}
     assert exclusions(simulated(options, 4, (FAULT_NS, "crash", "server-0"), (1500 * MS, "restart", "server-0"))) == [1410 * MS, back_ns]
 

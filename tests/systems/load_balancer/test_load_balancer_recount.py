@@ -1,4 +1,4 @@
-"""A naive reader recomputes the summary and the samples from the exported requests. It shares no code with the counters."""
+"""A naive recount of the summary and the samples from the exported requests. It shares no code with the counters."""
 
 from collections import Counter, defaultdict
 from itertools import pairwise
@@ -40,7 +40,7 @@ def check_counts_and_latencies(reported, rows, stable, seed):
 
 
 @pytest.mark.parametrize("some", SEEDS)
-def test_the_summary_is_what_the_requests_show(some):
+def test_summary_matches_exported_requests(some):
     for seed in some:
         run = faulty_run(seed)
         summary, span_ns = run.summary, DURATION_NS - run.warm_up_ns
@@ -58,14 +58,14 @@ def test_the_summary_is_what_the_requests_show(some):
 
 
 def overlap(from_ns, until_ns, warm_up_ns=0):
-    """How much of an interval lies in the measured time; None is a time that was not reached."""
+    """The length of an interval's overlap with the measurement window. None is a time that was not reached."""
     if from_ns is None:
         return 0
     return max(0, min(DURATION_NS, DURATION_NS if until_ns is None else until_ns) - max(from_ns, warm_up_ns))
 
 
 @pytest.mark.parametrize("some", SEEDS)
-def test_each_sample_is_what_the_requests_show_for_its_interval(some):
+def test_samples_match_exported_requests(some):
     for seed in some:
         run = faulty_run(seed)
         step_ns, sent, ended = int(run.samples[0]["t_ns"]), Counter(), defaultdict(list)
@@ -73,7 +73,7 @@ def test_each_sample_is_what_the_requests_show_for_its_interval(some):
             sent[max(1, ceil(row["sent_ns"] / step_ns))] += 1
             if row["outcome"] != "in_system":
                 ended[max(1, ceil(row["done_ns"] / step_ns))].append(row)
-        # An action at the time of a sample follows that sample, so what it fails is counted in the next one.
+        # An action at the time of a sample runs after that sample, so the failures it causes are counted in the next one.
         acted = {ceil(action["at_ns"] / step_ns) + later for action in run.actions if action["at_ns"] % step_ns == 0 for later in (0, 1)}
         for number, sample in enumerate(run.samples, 1):
             if number in acted:
@@ -93,7 +93,7 @@ def test_each_sample_is_what_the_requests_show_for_its_interval(some):
 @pytest.mark.parametrize("more", [
     {}, {"graceful_stop_s": 60}, {"hedging": {"after_ms": 15, "cancel": "on_answer"}},
     {"retries": {"retries": 2, "try_timeout_ms": 30}, "timeout_ms": 80}], ids=["plain", "graceful stop", "hedges", "retries"])
-def test_utilisation_and_queues_are_what_the_attempts_show(more):
+def test_utilisation_and_queues_match_exported_attempts(more):
     options = {
         "arrivals": {"law": "poisson", "rate_per_s": 600},
         "servers": [{"count": 4, "slots": 2}],

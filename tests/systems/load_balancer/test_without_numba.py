@@ -1,4 +1,4 @@
-"""Where Numba cannot be installed, traffic runs in plain Python: slower, with the same numbers."""
+"""Without Numba, traffic simulations run in plain Python: slower, but with identical results."""
 
 import json
 import subprocess
@@ -31,7 +31,7 @@ def test_runs_and_experiments_give_the_same_numbers():
 
 
 @pytest.mark.proof
-def test_a_worker_can_begin_a_run_of_every_system():
+def test_worker_can_start_a_run_of_every_system():
     program = 'import sys; sys.modules["numba"] = None; from simulator.runs.warm import begin; begin()'
     said = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=False)
     assert (said.returncode, said.stderr) == (0, "")

@@ -1,4 +1,4 @@
-"""Each beat of the built-in scenarios is true of the state at its own time."""
+"""Each beat of the built-in scenarios matches the state at the time of that beat."""
 
 import pytest
 

@@ -43,7 +43,7 @@ def assert_conserved(scenario, seed: int) -> bool:
 
 @pytest.mark.quick_rows("mapreduce-master-dies")
 @pytest.mark.parametrize("key", SCENARIOS)
-def test_a_scenario_and_its_hunt(key):
+def test_conservation_in_scenario_and_hunt(key):
     assert_conserved(builtin()[key], 1)
     for seed in range(1, 4):
         assert_conserved(hunted(builtin()[key]), seed)
@@ -51,7 +51,7 @@ def test_a_scenario_and_its_hunt(key):
 
 @pytest.mark.parametrize("some", seeds(2, 40))
 @pytest.mark.parametrize("skipping", [False, True])
-def test_under_every_fault_of_the_nemesis(skipping, some):
+def test_conservation_under_all_faults(skipping, some):
     config = rough(faults=tuple(PALETTE), rate_per_s=1)
     if skipping:
         config |= {"crashing_record": 13, "failures": config["failures"] | {"skip_records": True}}
@@ -59,7 +59,7 @@ def test_under_every_fault_of_the_nemesis(skipping, some):
     assert sum(done) >= 0.6 * len(done)
 
 
-def test_an_attempt_that_ends_without_an_outcome_is_noticed(monkeypatch):
+def test_attempt_without_outcome_is_detected(monkeypatch):
     def lose_silently(master, host):
         for attempt in list(host.attempts.values()):
             master.job.end(attempt)

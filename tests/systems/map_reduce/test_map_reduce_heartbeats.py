@@ -1,4 +1,6 @@
-"""Skipping heartbeats changes nothing but the number of messages: the same seed and faults, run both ways, to the nanosecond."""
+"""Heartbeat elision changes only the number of messages: runs with and without it, given the same seed and faults, match to the
+nanosecond.
+"""
 
 from contextlib import suppress
 
@@ -33,7 +35,7 @@ SETUPS = {
 
 
 def history(scenario, way: str, seed: int) -> tuple[dict, int]:
-    """(every change of a field, note, operation and violation, and the metrics; heartbeats sent)."""
+    """Returns (all field changes, notes, operations, violations and metrics; number of heartbeats sent)."""
     failures = scenario.config.get("failures", {}) | {"heartbeats": way}
     playing = prepare(with_config(scenario, {"failures": failures}), seed)
     run = playing._simulation
@@ -60,13 +62,13 @@ def assert_same(scenario, seed: int) -> None:
 
 @pytest.mark.quick_rows("mapreduce-lost-output", "mapreduce-master-dies")
 @pytest.mark.parametrize("key", SCENARIOS)
-def test_a_scenario_is_the_same(key):
+def test_elision_preserves_scenario(key):
     assert_same(builtin()[key], 1)
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize("key", SCENARIOS)
-def test_a_hunt_of_a_scenario_is_the_same(key):
+def test_elision_preserves_hunt(key):
     scenario = builtin()[key]
     for seed in range(1, 4):
         assert_same(hunted(scenario), seed)
@@ -74,19 +76,19 @@ def test_a_hunt_of_a_scenario_is_the_same(key):
 
 @pytest.mark.quick_rows("usual")
 @pytest.mark.parametrize("setup", SETUPS)
-def test_the_actions_of_the_system_are_the_same(setup):
+def test_elision_preserves_action_effects(setup):
     assert_same(document(QUICK | SETUPS[setup], 35, FAULTS), 1)
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize("setup", SETUPS)
-def test_every_fault_of_the_nemesis_is_the_same(setup):
+def test_elision_preserves_runs_under_faults(setup):
     for seed in range(1, 11):
         assert_same(document(rough(faults=tuple(PALETTE), rate_per_s=1) | SETUPS[setup], 20), seed)
 
 
 @pytest.mark.parametrize("some", seeds(1, 10))
-def test_a_job_whose_pieces_are_copied_together_is_the_same(monkeypatch, some):
+def test_elision_preserves_batched_shuffle(monkeypatch, some):
     monkeypatch.setattr(batched_shuffle, "MAX_PARTITIONS", 10)
     for seed in some:
         assert_same(document(rough(faults=tuple(PALETTE), rate_per_s=1), 20), seed)

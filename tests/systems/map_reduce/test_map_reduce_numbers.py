@@ -1,4 +1,4 @@
-"""Numbers of MapReduce that can be worked out, and that a scenario must give."""
+"""Scenarios must reproduce MapReduce results that can be calculated analytically."""
 
 import pytest
 
@@ -12,7 +12,7 @@ AT_ONCE = {"report_s": 0, "every_s": 0, "pause_s": 0}
 @pytest.mark.parametrize(("tasks", "workers", "slow", "slowness", "alone", "helped", "copies"), [
     (100, 10, 1, 5, 15, 11, 1), (100, 10, 2, 5, 15, 12, 2), (60, 12, 1, 4, 8, 6, 1), (40, 10, 0, 1, 4, 4, 0)])
 def test_equal_tasks_with_slow_workers(tasks, workers, slow, slowness, alone, helped, copies):
-    """The last task of a slow worker holds up all others, until a copy of it starts elsewhere."""
+    """A slow worker's last task delays the whole job until a speculative attempt starts elsewhere."""
     some = equal_tasks(tasks, workers, UNIT_S, slow_workers=slow, slowness=slowness)
     without, ideal, hadoop = (summary(some | {"backups": backups}, 2000) for backups in (NEVER, AT_ONCE, {}))
     assert [without["map_s"], ideal["map_s"]] == [alone * UNIT_S, helped * UNIT_S]
@@ -29,12 +29,12 @@ def test_finished_maps_of_a_worker_that_died_run_again(dies_at, reexecuted, ends
 
 
 @pytest.mark.parametrize(("key", "hashed", "reducer"), [("the", 144592, 0), ("map", 137659, 3), ("hadoop", -337361050, 2)])
-def test_a_key_goes_where_hadoop_sends_it(key, hashed, reducer):
+def test_key_partitioning_matches_hadoop(key, hashed, reducer):
     found = summary({"key": key, "reducers": 4}, 1)
     assert (found["hash"], found["reducer"]) == (hashed, reducer)
 
 
-def test_no_number_of_reducers_cures_a_frequent_key():
+def test_more_reducers_do_not_fix_hot_key_skew():
     ten, many = (summary({"input": {"name": "drawn"}, "reducers": reducers, "workers": 3, "splits": 3}, 1) for reducers in (10, 1000))
     assert ten["expected"] == pytest.approx(0.19818, abs=5e-6)
     assert ten["top_key"] == pytest.approx(0.13359, abs=5e-6)
@@ -52,14 +52,14 @@ def test_a_combiner_sends_a_third_of_the_records():
 
 
 @pytest.mark.parametrize(("faulty", "combiner", "value"), [("none", True, 4), ("none", False, 4), ("averages_averages", True, 6)])
-def test_the_mean_of_means_is_no_mean(faulty, combiner, value):
+def test_mean_of_means_is_incorrect(faulty, combiner, value):
     numbers = {"job": "mean", "input": {"name": "own", "text": "1 2 3\n10"}, "splits": 2, "reducers": 1, "workers": 3, "key": "mean"}
     found = summary(numbers | {"faulty": faulty, "combiner": combiner}, 40)
     assert found["value"] == value
     assert bool(found["breaches"]) == (faulty != "none")
 
 
-def test_a_record_that_always_crashes_ends_the_job_or_is_skipped():
+def test_bad_record_fails_the_job_or_is_skipped():
     crashing = {"crashing_record": 13, "job": "inverted_index", "key": "we"}
     given_up, skipped = summary(crashing), summary(crashing | {"failures": {"skip_records": True}})
     assert (given_up["failed"], given_up["operations"]["fail"], given_up["value"]) == (4, 1, None)
@@ -69,8 +69,8 @@ def test_a_record_that_always_crashes_ends_the_job_or_is_skipped():
 
 
 @pytest.mark.parametrize("where", ["worker-0", "the source of a split"])
-def test_a_disk_at_a_thirtieth_of_its_speed_delays_whoever_reads_from_it(where):
-    """30 MB/s become 1 MB/s: a forced write of 967 ms for each MB."""
+def test_slow_disk_delays_local_and_remote_reads(where):
+    """30 MB/s drops to 1 MB/s: an fsync of 967 ms per MB."""
     usual = equal_tasks(1, 2, 1, split_mb=30, replication=1, backups=NEVER)
     source = next(int(seed) for seed in range(1, 50) if summary(usual, 20, seed=seed)["local"] == (1 if where == "worker-0" else 0))
     slow = tuple((0, "slow_disk", f"worker-{nth}", {"fsync_ms": 1000 - 1000 / 30}) for nth in range(2))

@@ -1,4 +1,4 @@
-"""Each protective feature at its defaults against the fault that it exists for, and without it; ties and extremes of the options."""
+"""Each protective feature against the fault that it targets, at its defaults and disabled; boundary values of the options."""
 
 import pytest
 
@@ -23,13 +23,13 @@ def test_a_crashed_worker_is_lost_after_600_s():
     assert job_s(NO_BACKUPS, 700, crash, lost_worker_s=NEVER_S) is None
 
 
-def test_a_backup_copy_replaces_the_task_of_a_crashed_worker_long_before_that():
+def test_speculative_execution_recovers_before_worker_timeout():
     assert job_s({}, 700, (2, "crash", "worker-5")) < 60
 
 
 @pytest.mark.parametrize("recovers", [False, True])
 def test_a_task_that_hangs_is_killed_after_600_s(recovers):
-    """Also when new tasks on its worker run again."""
+    """Also when its worker recovers and runs new tasks."""
     actions = [(1, "ail", "worker-5", {"how": "hang"}), *([(2, "ail", "worker-5", {"how": "work"})] if recovers else [])]
     assert 601 < job_s(NO_BACKUPS, 700, *actions) < 630
     assert job_s(NO_BACKUPS, 700, *actions, silent_task_s=NEVER_S) is None
@@ -41,21 +41,21 @@ def test_a_second_master_takes_over_after_600_s():
     assert summary({"failures": {"masters": 1}}, 1300, (crash,))["operations"]["fail"] == 1
 
 
-def test_a_worker_on_which_tasks_fail_is_avoided_before_the_job_fails():
+def test_failing_worker_is_blacklisted_before_job_fails():
     failing = (0.5, "ail", "worker-1", {"how": "fail"})
     assert job_s({}, 60, failing) is not None
     assert job_s({}, 60, failing, on_a_worker=1000) is None
     assert job_s({}, 60, failing, attempts=1) is None
 
 
-def test_output_that_cannot_be_fetched_is_made_again_after_three_read_timeouts():
+def test_unfetchable_map_is_reexecuted_after_three_read_timeouts():
     config, cut = NO_BACKUPS | {"reducers": 1, "splits": 6}, (6, "cut", "worker-2->worker-0")
     assert 3 * 180 < job_s(config, 700, cut) < 3 * 180 + 40
     assert job_s(config, 700, cut, fetches=1000) is None
 
 
 @pytest.mark.parametrize(("counts", "reports", "reexecuted"), [("reducers", 8, False), ("reports", 3, False), ("reports", 4, True)])
-def test_one_of_eight_reducers_reports_again_and_again(counts, reports, reexecuted):
+def test_repeated_fetch_failures_from_one_reducer(counts, reports, reexecuted):
     """Hadoop's JobImpl: at least 3 reports, and reports / copying reducers >= 0.5."""
     job = Job(Plan(Config(reducers=8, failures={"fetching_counts": counts}), 1), 1, 0)
     for task in job.reduces:
@@ -64,7 +64,7 @@ def test_one_of_eight_reducers_reports_again_and_again(counts, reports, reexecut
 
 
 @pytest.mark.proof
-def test_hadoops_rule_runs_the_map_again_while_other_reducers_still_copy():
+def test_hadoop_rule_reexecutes_map_while_other_reducers_shuffle():
     config, cut = NO_BACKUPS | {"splits": 60}, ((6, "cut", "worker-2->worker-0"),)
     unset, hadoop = (summary(config | {"failures": {"answer_s": 4, **rule}}, 70, cut) for rule in ({}, {"fetching_counts": "reports"}))
     assert unset["unfetched"] > 3 and unset["again"] == 0 < hadoop["again"]
@@ -79,13 +79,13 @@ def test_the_first_progress_report(backups, failures, first_s):
 
 @pytest.mark.parametrize("heartbeats", ["single", "aggregated"])
 @pytest.mark.proof
-def test_a_timeout_equal_to_the_heartbeat_interval_loses_nobody_and_a_shorter_one_everybody(heartbeats):
+def test_workers_expire_only_if_timeout_is_below_heartbeat_interval(heartbeats):
     tie, shorter = (summary({"failures": {"heartbeat_s": 2, "lost_worker_s": limit, "heartbeats": heartbeats}}, 30) for limit in (2, 1.9))
     assert tie["lost"] == 0 and round(tie["job_s"]) == 24
     assert shorter["lost"] >= 6 and shorter["job_s"] is None
 
 
-def test_a_transfer_that_takes_longer_than_the_read_timeout_is_no_failure():
+def test_transfer_longer_than_read_timeout_succeeds():
     found = summary({"splits": 3, "workers": 3, "replication": 1, "disk_mb_s": 1, "failures": {"answer_s": 2}, **NO_BACKUPS}, 400)
     assert found["unfetched"] == 0 and found["job_s"] is not None
 

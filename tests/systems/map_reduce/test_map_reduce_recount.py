@@ -14,11 +14,11 @@ from tests.systems.trace_replay import Replay, S, replay
 
 SCENARIOS = [key for key, scenario in builtin().items() if scenario.system == "map_reduce"]
 FAULTS = tuple(fault for fault in PALETTE if fault != "slow_disk")
-"""A message that waits for a slow disk is not in the trace if its sender crashes first."""
+"""A message that is blocked on a slow disk is missing from the trace if its sender crashes first."""
 
 
 def increases(run, role: str, field: str) -> float:
-    """What a counter has gained in all; it starts again at 0 when its node restarts."""
+    """The total increase of a counter, which resets to 0 when its node restarts."""
     histories = [[value for _at, value in run.histories[node, field]] for node in run.of(role)]
     return sum(max(0, after - before) for values in histories for before, after in pairwise(values))
 
@@ -57,7 +57,7 @@ def assert_recount(run) -> None:
 
 @pytest.mark.quick_rows("mapreduce-lost-output")
 @pytest.mark.parametrize("key", SCENARIOS)
-def test_a_scenario(key):
+def test_scenario_recount(key):
     run = replay(key)
     assert_recount(run)
     outputs = {m.body["output"]["map"]: m for m in run.sent("MapDone")}
@@ -74,7 +74,7 @@ def test_a_scenario(key):
 
 
 @pytest.mark.parametrize("some", seeds(1, 20))
-def test_under_the_nemesis(some):
+def test_recount_under_faults(some):
     for seed in some:
         assert_recount(Replay(document(rough(faults=FAULTS, rate_per_s=1), 20), seed))
 
@@ -83,18 +83,18 @@ RESTART = ((0.2, "ail", "worker-1", {"how": "fail"}), (15, "crash", "master-0"),
 
 
 @pytest.mark.proof
-def test_a_master_that_restarts_after_the_job_changes_no_figure():
+def test_master_restart_after_job_preserves_metrics():
     before, after = (Replay(document(QUICK, 20, actions)).metrics for actions in (RESTART[:1], RESTART))
     assert before == after and (after["maps"], after["reduces"]) == (12, 4) and after["failed"] > 0
 
 
-def test_the_recount_notices_counters_that_a_restart_resets(monkeypatch):
+def test_recount_detects_counters_reset_by_restart(monkeypatch):
     monkeypatch.setattr(measures, "counter", lambda world, name: sum(master._tally.get(name, 0) for master in world.of("master")))
     with pytest.raises(AssertionError):
         assert_recount(Replay(document(QUICK, 20, RESTART)))
 
 
-def test_what_has_not_happened_yet_is_unknown():
+def test_metrics_are_none_until_measured():
     early = Replay(document({}, 0.001)).metrics
     assert [early[key] for key in ("job_s", "map_s", "local", "largest")] == [None] * 4
     second_job_waits = Replay(document({}, 32, ((30, "crash", "file_system-0"), (31, "submit", "client-0")))).metrics

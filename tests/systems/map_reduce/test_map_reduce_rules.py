@@ -24,7 +24,7 @@ def job():
 
 
 def finish(job, number, worker, since_ns=0, now_ns=S):
-    """A map is done on a worker."""
+    """Completes a map task on a worker."""
     attempt = job.begin(job.maps[number], job.hosts[worker], since_ns)
     job.end(attempt)
     job.finish(job.maps[number], now_ns, since_ns or 1)
@@ -32,7 +32,7 @@ def finish(job, number, worker, since_ns=0, now_ns=S):
     job.hosts[worker].maps[number] = job.maps[number]
 
 
-def test_rule_1_a_worker_gets_a_map_whose_split_it_holds_then_one_of_its_rack_then_any(job):
+def test_rule_1_maps_are_scheduled_data_local_then_rack_local_then_any(job):
     host, holders = job.hosts["worker-0"], job.plan.holders
     order = []
     while (task := rules.next_task(job, MAP, host)) is not None:
@@ -41,7 +41,7 @@ def test_rule_1_a_worker_gets_a_map_whose_split_it_holds_then_one_of_its_rack_th
     assert order == sorted(order) and len(order) == 12 and {0, 1, 2} == set(order)
 
 
-def test_rule_2_finished_maps_of_a_lost_worker_run_again_unless_every_reducer_has_its_pieces(job):
+def test_rule_2_lost_map_output_is_reexecuted_unless_fully_fetched(job):
     finish(job, 3, "worker-1")
     assert rules.lost_maps(job, job.hosts["worker-1"]) == [job.maps[3]]
     for task in job.reduces:
@@ -49,20 +49,20 @@ def test_rule_2_finished_maps_of_a_lost_worker_run_again_unless_every_reducer_ha
     assert rules.lost_maps(job, job.hosts["worker-1"]) == []
 
 
-def test_rule_3_reducers_start_when_a_twentieth_of_the_maps_is_done(job):
+def test_rule_3_reducers_start_after_5_percent_of_maps(job):
     assert not rules.reducers_may_start(job)
     finish(job, 0, "worker-0")
     assert rules.reducers_may_start(job)
 
 
-def test_rule_4_only_one_attempt_may_rename_its_file(job):
+def test_rule_4_only_one_attempt_may_commit(job):
     first, second = (job.begin(job.reduces[0], job.hosts[f"worker-{nth}"], 0) for nth in (0, 1))
     assert rules.may_commit(first.task, first) and rules.may_commit(second.task, second)
     first.task.committing = first.id
     assert rules.may_commit(first.task, first) and not rules.may_commit(second.task, second)
 
 
-def test_rule_5_the_task_that_gains_most_is_copied_and_only_when_none_waits(job):
+def test_rule_5_speculates_worst_straggler_only_if_no_task_is_queued(job):
     for number in range(6):
         finish(job, number, f"worker-{number}", 1, S + 1)
     running = [job.begin(job.maps[number], job.hosts[f"worker-{number - 6}"], S) for number in range(6, 12)]
@@ -82,13 +82,13 @@ def test_rule_5_the_task_that_gains_most_is_copied_and_only_when_none_waits(job)
     assert rules.straggler(job, MAP, 2 * S, lambda _attempt: 3 * S).straggler is None, "a copy would not be faster"
 
 
-def test_rule_5_so_many_copies_at_a_time():
+def test_rule_5_speculation_is_capped():
     config = {"workers": 12, "splits": 24, "slow_workers": 6, "slowness": 20,
               "backups": {"at_least": 2, "share_of_all": 0, "share_of_running": 0, "pause_s": 0}}
     assert max(max(segment.tables["samples"]["twice"]) for segment in prepare(document(config, 40)).segments()) == 2
 
 
-def test_rule_6_a_map_is_redone_after_three_reports_of_half_of_the_reducers(job):
+def test_rule_6_map_reruns_after_three_fetch_failures_from_half_the_reducers(job):
     for task in job.reduces:
         job.begin(task, job.hosts["worker-0"], 0)
     assert not rules.is_unfetchable(job, ["r0.0", "r1.0"])
@@ -100,13 +100,13 @@ def test_rule_6_a_map_is_redone_after_three_reports_of_half_of_the_reducers(job)
 
 
 @pytest.mark.parametrize(("masters", "outcome"), [(1, "fail"), (2, "ok")])
-def test_rule_7_a_second_master_keeps_what_is_finished(masters, outcome):
+def test_rule_7_master_failover_keeps_finished_tasks(masters, outcome):
     found = summary({"failures": {"masters": masters, "lost_master_s": 5}}, 60, ((12, "crash", "master-0"),))
     assert found["operations"][outcome] == 1 and found["again"] == 0
     assert bool(found["reached"]["a_second_master"]) == (masters == 2)
 
 
-def test_a_worker_on_which_tasks_fail_is_avoided_and_a_silent_task_is_killed():
+def test_failing_worker_is_blacklisted_and_hung_task_is_killed():
     failing = played({}, 60, ((0.5, "ail", "worker-1", {"how": "fail"}),))
     master = failing.of("master")[0]
     assert master.job.hosts["worker-1"].blacklisted and master.job.hosts["worker-1"].failures == 3 and master.phase == "done"

@@ -1,4 +1,4 @@
-"""What the texts of the built-in scenarios say really happens."""
+"""Checks the claims in the built-in scenarios' texts."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from simulator.scenarios.play import simulate
 
 
 def lanes(name: str) -> list[dict]:
-    """The summaries of a scenario as it is and of the lanes that its last beat offers beside it, with the system's own numbers by key."""
+    """The summaries of a scenario and of the variants that its last beat compares it with, with the system-specific metrics by key."""
     scenario = builtin()[f"mapreduce-{name}"]
     others = scenario.story("en")[-1]["turn"].get("compare", [])[1:]
     found = [simulate(variant) for variant in (scenario, *(with_config(scenario, lane["config"]) for lane in others))]
@@ -29,13 +29,13 @@ def test_the_skewed_key():
     assert combined["records"] == pytest.approx(20_000 / 3, rel=0.01)
 
 
-def test_map_output_died_with_its_worker():
+def test_lost_map_output():
     right, wrong = lanes("lost-output")
     assert (right["again"], round(right["job_s"])) == (2, 61)
     assert wrong["job_s"] is None and [breach["property"] for breach in wrong["breaches"]] == ["lost_output_is_made_again"]
 
 
-def test_the_record_that_always_crashes():
+def test_crashing_record():
     given_up, skipped = lanes("crashing-record")
     assert [(metrics["failed"], metrics["skipped"], metrics["operations"]["ok"])
             for metrics in (given_up, skipped)] == [(4, 0, 0), (2, 1, 1)]
@@ -45,16 +45,16 @@ def test_the_mean_as_a_combiner():
     assert [lane["value"] for lane in lanes("mean-combiner")] == [6, 4, 4]
 
 
-def test_two_attempts_one_output():
+def test_duplicate_attempt_output():
     doubled, right = lanes("two-attempts")
     assert {breach["property"] for breach in doubled["breaches"]} == {"output_as_in_sequence", "each_part_once"} and right["breaches"] == []
 
 
-def test_the_master_dies():
+def test_master_crash():
     followed, alone = lanes("master-dies")
     assert (round(followed["job_s"]), followed["again"], alone["job_s"]) == (28, 0, None)
     assert round(lanes("word-count")[0]["job_s"]) == 24
 
 
-def test_finished_but_out_of_reach():
+def test_unreachable_map_output():
     assert lanes("out-of-reach")[0]["again"] >= 1

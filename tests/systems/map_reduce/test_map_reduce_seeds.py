@@ -1,4 +1,4 @@
-"""Whatever breaks, the output is that of a single machine."""
+"""Under faults, the output equals that of a sequential run."""
 
 import pytest
 
@@ -9,13 +9,13 @@ from tests.systems.map_reduce.running import document, output, played, rough
 
 
 def whole(cluster) -> dict:
-    """What the output must be."""
+    """The expected output."""
     return {key: value for part in plan(cluster).result for key, value in part}
 
 
 @pytest.mark.proof
-def test_a_job_that_everything_happens_to_ends_with_the_right_output():
-    """Clients that crash run it again, so that more than one job may have ended."""
+def test_job_output_is_correct_under_all_faults():
+    """A client that crashes resubmits the job, so more than one job may have finished."""
     found = [played(rough(faults=tuple(PALETTE)), 40, seed=seed) for seed in range(1, 21)]
     done = [cluster for cluster in found if cluster.of("client")[0].outcome == "done"]
     assert len(done) >= 19
@@ -25,13 +25,13 @@ def test_a_job_that_everything_happens_to_ends_with_the_right_output():
 @pytest.mark.proof
 @pytest.mark.parametrize("seeds", [range(first, first + 50) for first in range(1, 1001, 50)], ids=lambda seeds: f"{seeds[0]}")
 @pytest.mark.parametrize("job", ["word_count", "inverted_index", "sort", "mean"])
-def test_a_thousand_seeds_of_everything_break_no_promise(job, seeds):
+def test_invariants_hold_under_all_faults_for_1000_seeds(job, seeds):
     for seed in seeds:
         played(rough(faults=tuple(PALETTE)) | {"job": job}, 40, seed=seed)
 
 
-def test_pieces_copied_together_give_the_same_output(monkeypatch):
-    """As in a job with very many of them, whatever breaks meanwhile."""
+def test_batched_shuffle_gives_the_same_output(monkeypatch):
+    """Forces the batched shuffle that jobs with very many partitions use, under all faults."""
     monkeypatch.setattr(batched_shuffle, "MAX_PARTITIONS", 10)
     assert batched_shuffle.is_large(document().options)
     for seed in range(1, 21):

@@ -1,4 +1,4 @@
-"""What the tests of the replicated log share: a restless cluster, the bugs to find, and runs of a few Actions."""
+"""Shared helpers for the replicated log tests: a cluster under frequent faults, planted bug configs, and runs with a few Actions."""
 
 from simulator.scenarios.document import parse
 from simulator.scenarios.play import prepare
@@ -13,7 +13,7 @@ RESTLESS = {
     "consumers": {"count": 2, "work": {"law": "constant", "delay_ms": 3}, "commit_s": 0.2, "fetch_wait_ms": 100},
     "nemesis": {"rate_per_s": 3, "mean_duration_ms": 600},
 }
-"""Everything that takes seconds in Kafka takes a fraction of one here, so that much happens in a short run."""
+"""Timeouts that are seconds long in Kafka are a fraction of a second here, so that a short run covers many events."""
 TRANSACTIONS = {"producers": {"transaction_ms": 100, "transaction_timeout_s": 0.5, "transaction_scan_s": 0.2, "aborts": 0.1},
                 "consumers": {"isolation": "read_committed"}}
 TWINS = {
@@ -26,11 +26,11 @@ TWINS = {
     "commits_before_the_work": {"consumers": {"work": {"law": "constant", "delay_ms": 12}},
                                 "nemesis": {"rate_per_s": 4, "faults": ["crash"]}},
 }
-"""Each bug to find, with what makes it show soon."""
+"""For each planted bug, the options that expose it quickly."""
 
 
 def changed(config: dict, more: dict) -> dict:
-    """`config` with `more` laid over it, group by group."""
+    """`config` overridden by `more`, merged per option group."""
     return {name: {**config.get(name, {}), **more[name]} if isinstance(more.get(name), dict) else more.get(name, config.get(name))
             for name in {**config, **more}}
 
@@ -44,7 +44,7 @@ def scenario(config: dict, duration_s: float, actions=(), seed: int = 1):
 
 
 def played(config: dict, duration_s: float, actions=(), seed: int = 1):
-    """A run to its end."""
+    """Runs a scenario to completion."""
     playing = prepare(scenario(config, duration_s, actions, seed), keep=False)
     playing.rush()
     assert not playing.refused, playing.refused
@@ -52,16 +52,16 @@ def played(config: dict, duration_s: float, actions=(), seed: int = 1):
 
 
 def world(playing):
-    """The cluster as it ended."""
+    """The cluster at the end of the run."""
     return playing._simulation.cluster
 
 
 def metrics(playing) -> dict:
-    """The system's own numbers, by key."""
+    """The system-specific metrics, by key."""
     return {metric["key"]: metric["value"] for metric in playing._simulation.summary()["metrics"]}
 
 
 def partition(playing, name: str = "t0-0"):
-    """A partition as the active controller has it."""
+    """A partition's state at the active controller."""
     controllers = [node for node in world(playing).of("controller") if node.partitions]
     return max(controllers, key=lambda node: (node.standing == "leader", node.epoch)).partitions[name]

@@ -1,4 +1,4 @@
-"""A naive reader of a trace. It shares no code with the system's counters: it keeps every record in a set."""
+"""A naive recount of a trace. It shares no code with the system's counters, and keeps every record in a set."""
 
 from collections import Counter, defaultdict
 
@@ -17,13 +17,13 @@ def assert_conserved(figures, groups=1):
 
 
 def size(name):
-    """The records of a batch with a name such as 0.17-26."""
+    """The number of records in a batch with a name such as 0.17-26."""
     numbers = [int(number) for number in name.split(".")[1].split("-")]
     return numbers[-1] - numbers[0] + 1
 
 
 class Recount:
-    """Runs a scenario. lags: (time, lag) after every change; samples: (time, gauges, the lag then); figures: of the summary."""
+    """Runs a scenario. lags: (time, lag) after every change; samples: (time, gauges, lag at that time); figures: the summary's metrics."""
 
     def __init__(self, document, seed=None):
         playing = prepare(document, seed)
@@ -69,7 +69,7 @@ class Recount:
         return broker["log_starts"].get(partition, 0), broker["high_watermarks"].get(partition, 0)
 
     def backlog(self):
-        """(group, partition) -> the offsets that the group is still to process and can get."""
+        """(group, partition) -> the offsets that the group has not yet processed and that are still available to it."""
         consumers, found = self.config["consumers"], {}
         for group in [f"group-{nth}" for nth in range(1 if consumers["protocol"] == "none" else consumers["groups"])]:
             for partition in [f"t0-{nth}" for nth in range(self.config["topics"]["partitions"])]:
@@ -93,7 +93,7 @@ class Recount:
         return max(known or [fields["resets"].get(partition, 0) for fields in members] or [0]), 0
 
     def sent(self):
-        """Records by the outcome of their operation."""
+        """Record counts by the outcome of their send operation."""
         found = Counter()
         for row in self.operations.values():
             if row["f"] == "send":

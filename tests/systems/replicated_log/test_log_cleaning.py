@@ -1,4 +1,4 @@
-"""Old records, moved partitions, preferred leaders, quotas, lost disks."""
+"""Retention and compaction, partition reassignment, preferred leaders, quotas and disk loss."""
 
 import pytest
 
@@ -11,12 +11,12 @@ CALM = {"between": {"law": "constant", "delay_ms": 100}}
 
 
 def leader(playing, name="t0-0"):
-    """The replica of the partition's leader."""
+    """The partition's leader replica."""
     return world(playing).nodes[f"broker-{partition(playing, name).leader}"].replicas[name]
 
 
 @pytest.mark.proof
-def test_whole_segments_go_when_their_time_is_over_and_offsets_stay():
+def test_time_retention_deletes_whole_segments_and_keeps_offsets():
     topics = {**SAFE, "partitions": 1, "retention_s": 10, "segment_s": 2}
     ended = played({"topics": topics, "brokers": {"cleanup_s": 1}, "producers": FAST}, 30)
     replica = leader(ended)
@@ -25,13 +25,13 @@ def test_whole_segments_go_when_their_time_is_over_and_offsets_stay():
 
 
 @pytest.mark.proof
-def test_a_log_stays_below_its_size():
+def test_size_retention_bounds_log():
     topics = {**SAFE, "partitions": 1, "retention_bytes": 20_000, "segment_bytes": 5_000}
     replica = leader(played({"topics": topics, "brokers": {"cleanup_s": 1}, "producers": FAST}, 20))
     assert 200 <= replica.end - replica.start <= 400
 
 
-def test_a_segment_goes_whole_when_its_last_record_is_too_old_even_the_newest():
+def test_active_segment_is_deleted_when_its_last_record_expires():
     topics = {**SAFE, "partitions": 1, "retention_s": 10}
     sent = [(1, "send", "producer-0", {"records": 50}), (8, "send", "producer-0", {"records": 50})]
     config = {"topics": topics, "brokers": {"cleanup_s": 1}, "producers": {"between": None}}
@@ -40,7 +40,7 @@ def test_a_segment_goes_whole_when_its_last_record_is_too_old_even_the_newest():
     assert (gone.start, gone.end, gone.log[0].base) == (100, 105, 100)
 
 
-def test_what_is_too_old_counts_as_lost_neither_where_a_partition_moves_nor_for_slow_readers():
+def test_expired_records_are_not_counted_as_lost_on_reassignment_or_slow_reads():
     topics = {"partitions": 1, "replication_factor": 2, "placement": "0,1", "retention_s": 5, "segment_s": 1}
     config = {"topics": topics, "brokers": {"count": 4, "cleanup_s": 8}, "producers": CALM}
     moved = played(config, 15, [(12, "reassign", "", {"partition": "t0-0", "brokers": "2,3"})])
@@ -62,7 +62,7 @@ def test_compaction_keeps_the_last_record_of_each_key():
 
 
 @pytest.mark.proof
-def test_a_moved_partition_ends_on_its_new_brokers_with_all_its_records():
+def test_reassignment_moves_partition_without_data_loss():
     topics = {"partitions": 1, "replication_factor": 2, "placement": "0,1"}
     moves = [(4, "reassign", "", {"partition": "t0-0", "brokers": "2,3"})]
     ended = played({"topics": topics, "brokers": {"count": 4}, "producers": FAST}, 10, moves)
@@ -72,7 +72,7 @@ def test_a_moved_partition_ends_on_its_new_brokers_with_all_its_records():
     assert metrics(ended)["lost"] == 0
 
 
-def test_a_partition_that_gets_more_replicas_needs_more_of_them_in_sync():
+def test_adding_replicas_raises_effective_min_isr():
     config = {"topics": {"partitions": 1, "min_insync_replicas": 2, "placement": "0"}, "producers": {"between": None}}
     grown = [(1, "send", "producer-0", {"records": 10}), (2, "reassign", "", {"partition": "t0-0", "brokers": "0,1,2"})]
     alone = [(5, "shut_down", "broker-1"), (6, "shut_down", "broker-2"), (10, "send", "producer-0", {"records": 7})]
@@ -81,7 +81,7 @@ def test_a_partition_that_gets_more_replicas_needs_more_of_them_in_sync():
 
 
 @pytest.mark.proof
-def test_a_move_can_be_taken_back_and_its_new_replicas_were_never_missed():
+def test_reassignment_can_be_reverted_and_is_not_under_replicated():
     topics = {"partitions": 1, "replication_factor": 2, "placement": "0,1"}
     config = {"topics": topics, "brokers": {"count": 4}, "producers": CALM}
     moving = [(2, "crash", "broker-3"), (12, "reassign", "", {"partition": "t0-0", "brokers": "2,3"})]
@@ -91,7 +91,7 @@ def test_a_move_can_be_taken_back_and_its_new_replicas_were_never_missed():
     assert (back.replicas, {*back.isr}, back.leader, back.adding) == ((0, 1), {0, 1}, 0, ())
 
 
-def test_a_move_is_not_taken_back_to_brokers_that_are_gone():
+def test_reassignment_cannot_revert_to_offline_brokers():
     topics = {"partitions": 1, "placement": "0"}
     moving = [(2, "reassign", "", {"partition": "t0-0", "brokers": "1,2"})]
     config = {"topics": topics, "producers": CALM}
@@ -102,7 +102,7 @@ def test_a_move_is_not_taken_back_to_brokers_that_are_gone():
 
 
 @pytest.mark.proof
-def test_the_preferred_replica_leads_again():
+def test_preferred_leader_election():
     config = {"topics": {**SAFE, "partitions": 1, "placement": "0,1,2"}, "producers": FAST}
     stops = [(1, "shut_down", "broker-0"), (2, "restart", "broker-0")]
     assert partition(played(config, 8, stops)).leader == 1
@@ -112,7 +112,7 @@ def test_the_preferred_replica_leads_again():
 
 @pytest.mark.quick_rows("produce")
 @pytest.mark.parametrize("side", ["produce", "fetch"])
-def test_a_quota_holds_a_client_to_its_rate(side):
+def test_quota_throttles_client(side):
     config = {"topics": {"partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 1}},
               "consumers": {"work": {"law": "constant", "delay_ms": 0}}, "brokers": {f"{side}_quota_kb_s": 20}}
     found = metrics(played(config, 60))
@@ -120,7 +120,7 @@ def test_a_quota_holds_a_client_to_its_rate(side):
 
 
 @pytest.mark.proof
-def test_a_broker_without_its_disk_fetches_everything_anew():
+def test_wiped_broker_refetches_whole_log():
     ended = played({"topics": {**SAFE, "partitions": 1, "placement": "0,1,2"}, "producers": FAST}, 30,
                    [(5, "crash", "broker-2"), (15, "restart_wiped", "broker-2")])
     assert {*partition(ended).isr} == {0, 1, 2}
@@ -128,6 +128,6 @@ def test_a_broker_without_its_disk_fetches_everything_anew():
     assert ends == {0} and metrics(ended)["lost"] == 0
 
 
-def test_the_menu_tells_a_new_producer_from_a_new_consumer():
+def test_action_titles_are_unique():
     titles = [spec.title for spec in registered()["replicated_log"].actions]
     assert {"Add a producer", "Add a consumer"} <= {*titles} and len(titles) == len({*titles})

@@ -1,4 +1,4 @@
-"""Who may lead: in-sync and eligible leader replicas, the last known leader, unclean elections (KIP-966)."""
+"""Leader election: ISR, eligible leader replicas, the last known leader and unclean elections (KIP-966)."""
 
 import pytest
 
@@ -10,7 +10,7 @@ DOWN, UP = "shut_down", "restart"
 
 
 def ended(actions, replicas="1,2,3", least=2, until_s=None, **brokers):
-    """(leader, epoch, in sync, eligible) after these Actions."""
+    """(leader, epoch, ISR, ELR) after these Actions."""
     topics = {"partitions": 1, "replication_factor": 3, "min_insync_replicas": least, "placement": replicas}
     config = QUIET | {"topics": topics, "brokers": QUIET["brokers"] | brokers}
     state = partition(played(config, until_s or actions[-1][0] + 0.5, actions))
@@ -22,27 +22,27 @@ STOPS = [(1, DOWN, "broker-3"), (2, DOWN, "broker-2"), (3, DOWN, "broker-1")]
 
 @pytest.mark.parametrize(("stopped", "found"), [
     (1, (1, 0, {1, 2}, set())), (2, (1, 0, {1}, {2})), (3, (None, 1, set(), {1, 2}))])
-def test_who_leaves_a_set_that_is_too_small_stays_eligible(stopped, found):
+def test_replica_leaving_isr_below_min_isr_joins_elr(stopped, found):
     assert ended(STOPS[:stopped]) == found
 
 
-def test_only_an_eligible_replica_leads_when_it_comes_back():
+def test_only_eligible_replica_is_elected_on_restart():
     assert ended([*STOPS, (4, UP, "broker-3")]) == (None, 1, set(), {1, 2})
     assert ended([*STOPS, (4, UP, "broker-2")]) == (2, 2, {2}, {1})
 
 
-def test_with_three_needed_all_stay_eligible():
+def test_min_isr_3_keeps_all_replicas_eligible():
     stops = [(1, DOWN, "broker-2"), (2, DOWN, "broker-3"), (3, DOWN, "broker-1"), (4, UP, "broker-2")]
     assert ended(stops, "3,1,2", 3) == (2, 3, {2}, {1, 3})
 
 
-def test_without_eligible_replicas_only_the_last_one_can_lead():
+def test_without_elr_only_last_isr_member_can_lead():
     others = [*STOPS, (4, UP, "broker-2"), (5, UP, "broker-3")]
     assert ended(others, eligible_leader_replicas=False) == (None, 1, {1}, set())
     assert ended([*others, (6, UP, "broker-1")], eligible_leader_replicas=False)[0] == 1
 
 
-def test_after_a_crash_of_all_the_last_leader_leads_and_may_lack_records():
+def test_last_known_leader_is_elected_uncleanly_after_all_crash():
     crashes = [(1, "crash", "broker-3"), (15, "crash", "broker-2"), (30, "crash", "broker-1"), (45, UP, "broker-2")]
     assert ended(crashes, until_s=50) == (None, 1, set(), {1})
     topics = {"partitions": 1, "replication_factor": 3, "min_insync_replicas": 2, "placement": "1,2,3"}
@@ -57,7 +57,7 @@ def test_a_dead_broker_is_fenced_nine_seconds_after_its_last_heartbeat():
         assert partition(played(config, crash_s + 9.1, [(crash_s, "crash", "broker-1")])).leader == 2
 
 
-def test_any_living_replica_leads_where_unclean_elections_are_allowed():
+def test_unclean_election_picks_any_live_replica():
     before = Partition((0, 1, 2), (0,), (), 0)
     for unclean, leader in ((False, None), (True, 1)):
         after = update_partition(before, Rules(1, True, unclean), lambda number: number != 0, ())
@@ -65,7 +65,7 @@ def test_any_living_replica_leads_where_unclean_elections_are_allowed():
     assert after.recovering and after.isr == (1,) and after.elr == ()
 
 
-def test_nothing_changes_where_nothing_has_happened():
+def test_healthy_partition_update_is_no_op():
     before = Partition((0, 1, 2), (0, 1, 2), (), 0)
     assert update_partition(before, Rules(2, True, False), lambda _number: True) is before
 

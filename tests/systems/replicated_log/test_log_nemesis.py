@@ -9,7 +9,7 @@ from tests.systems.replicated_log.recounting import assert_conserved
 @pytest.mark.proof
 @pytest.mark.parametrize("more", [{}, TRANSACTIONS, {"brokers": {"power_cut": True}}, {"producers": {"acks": "1"}}],
                          ids=["plain", "transactions", "power cuts", "acks=1"])
-def test_no_promise_is_broken_whatever_happens(more):
+def test_invariants_hold_under_faults(more):
     for seed in range(1, 9):
         ended = played(changed(RESTLESS, more), 5, seed=seed)
         assert ended.breaches == {}, seed

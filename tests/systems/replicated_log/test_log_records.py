@@ -1,4 +1,4 @@
-"""Logs, epochs, and batches that are known again."""
+"""Logs, leader epochs and duplicate batch detection."""
 
 import pytest
 
@@ -24,13 +24,13 @@ def batch(base, records=1, epoch=0, **more):
     return Batch(base, epoch, records, producer, producer_epoch, more.pop("sequence", base), 0, base, 0, **more)
 
 
-def test_a_follower_cuts_its_log_where_it_parts_from_its_leaders():
+def test_follower_truncates_at_divergence_point():
     leader, follower = ((0, 0), (2, 10)), ((0, 0), (1, 10))
     answer = diverging_epoch(leader, 20, 1, 15)
     assert answer == (0, 10) and truncation_offset(follower, 15, answer) == 10
 
 
-def test_a_follower_that_lacks_the_named_epoch_cuts_to_the_end_of_its_next_smaller_one_and_asks_again():
+def test_follower_missing_epoch_truncates_to_previous_epoch_and_retries():
     leader, follower = ((0, 0), (3, 5), (6, 30)), ((0, 0), (2, 8), (5, 20))
     first = diverging_epoch(leader, 40, 5, 25)
     assert first == (3, 30)
@@ -40,12 +40,12 @@ def test_a_follower_that_lacks_the_named_epoch_cuts_to_the_end_of_its_next_small
     assert second == (0, 5) and truncation_offset(follower[:2], cut, second) == 5
 
 
-def test_what_is_the_beginning_of_the_leaders_log_is_not_cut():
+def test_prefix_of_leader_log_is_not_truncated():
     assert diverging_epoch(((0, 0), (2, 10)), 20, 2, 15) is None
     assert diverging_epoch(((0, 0), (2, 10)), 20, 0, 10) is None
 
 
-def test_an_epoch_without_records_is_forgotten():
+def test_empty_epoch_is_dropped():
     assert with_epoch(((0, 0), (1, 10)), 2, 10) == ((0, 0), (2, 10))
 
 
@@ -56,12 +56,12 @@ def test_a_batch_is_found_by_any_of_its_offsets(count):
     assert [found.base for found in read_range(log, 4, 9, 100)] == [3, 6] and len(read_range(log, 0, 9, 4)) == 1
 
 
-def test_a_gap_that_compaction_left_leads_to_the_next_batch():
+def test_offset_in_compaction_gap_maps_to_next_batch():
     log = Log([batch(0), batch(5, 2), *[batch(10 + nth) for nth in range(20)]])
     assert (index_of(log, 2), index_of(log, 8), index_of(log, 30)) == (1, 2, 22)
 
 
-def test_a_partition_remembers_the_last_five_batches_of_a_producer():
+def test_producer_state_keeps_last_five_batches():
     known = None
     for nth in range(8):
         known = updated_entry(known, batch(nth))
@@ -73,13 +73,13 @@ def test_a_partition_remembers_the_last_five_batches_of_a_producer():
     assert check_sequence(updated_entry(known, batch(8, producer_epoch=1, sequence=0)), batch(99, sequence=8)) == (FENCED, -1)
 
 
-def test_a_batch_that_took_others_in_is_known_by_all_their_names():
+def test_merged_batch_keeps_original_names():
     merged = batch(10, 6, value=(10, 12, 13))
     assert original_names(merged) == ["0.10-11", "0.12", "0.13-15"]
     assert contains(Log([merged]), 12, "0.12") and not contains(Log([merged]), 11, "0.12")
 
 
-def test_only_a_producer_with_at_most_five_requests_under_way_is_idempotent():
+def test_idempotence_requires_at_most_five_in_flight_requests():
     assert Producers().sequenced and not Producers(in_flight=6).sequenced
     with pytest.raises(ValueError, match="at most 5 in-flight requests"):
         Config.model_validate({"producers": {"in_flight": 6, "transaction_ms": 100}})

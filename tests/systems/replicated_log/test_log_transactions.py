@@ -1,4 +1,4 @@
-"""Transactions: readers see each record once, whoever dies, sleeps or comes too late."""
+"""Transactions: consumers see each record once, despite crashes, pauses and late writes."""
 
 import pytest
 
@@ -12,7 +12,7 @@ WRITING = {"between": {"law": "constant", "delay_ms": 20}, "transaction_ms": 200
 
 
 def read(playing) -> list[tuple[str, str]]:
-    """(partition, name) of all batches that consumers have worked on."""
+    """(partition, name) of all batches that consumers have processed."""
     responses = [(operation.key, operation.result)
                  for operation in world(playing).operations if operation.f == "poll" and operation.outcome == "ok"]
     return [(key, name) for key, answer in responses for _offset, name in answer]
@@ -29,7 +29,7 @@ def test_a_zombie_is_fenced_and_each_record_is_read_once():
 
 
 @pytest.mark.proof
-def test_what_is_aborted_is_written_again_and_never_read_twice():
+def test_aborted_records_are_rewritten_and_read_once():
     ended = played({**PAIR, "producers": {**WRITING, "aborts": 0.5}}, 10)
     names = read(ended)
     assert len(names) == len(set(names)) > 50
@@ -38,7 +38,7 @@ def test_what_is_aborted_is_written_again_and_never_read_twice():
 
 
 @pytest.mark.proof
-def test_a_late_write_is_refused_or_readers_stop_for_ever():
+def test_late_write_blocks_consumers_unless_rejected():
     scenario = builtin()["log-late-write"]
     lags = {}
     for faulty in ("none", "late_writes_taken"):

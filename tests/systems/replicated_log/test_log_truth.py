@@ -1,4 +1,4 @@
-"""What is promised, what is lost, and how long it takes: against numbers that were computed elsewhere."""
+"""Acknowledgements, data loss and latency, checked against independently computed values."""
 
 from math import sqrt
 from statistics import mean, stdev
@@ -17,7 +17,7 @@ STORY = [(5, "send", "producer-0", {"records": 100}), *CUTS, (12, "send", "produ
     ("1", 1, {}, 200, 0, False), ("all", 1, {}, 200, 0, False),
     ("1", 1, {"unclean_election": True}, 200, 100, True), ("all", 1, {"unclean_election": True}, 200, 100, True),
     ("1", 2, {}, 200, 100, True), ("all", 2, {}, 100, 0, True)])
-def test_an_isolated_leader_loses_what_it_promised_alone(acks, least, more, acknowledged, lost, leads):
+def test_isolated_leader_loses_unreplicated_acked_writes(acks, least, more, acknowledged, lost, leads):
     topics = {"partitions": 1, "replication_factor": 3, "min_insync_replicas": least, **more}
     ended = played({**ALONE, "topics": topics, "producers": {"between": None, "acks": acks}}, 220, STORY)
     found = metrics(ended)
@@ -32,7 +32,7 @@ def test_without_eligible_replicas_the_partition_stays_offline_and_nothing_is_lo
 
 
 @pytest.mark.parametrize(("delay_ms", "linger_ms"), [(2, 5), (7, 0)])
-def test_a_producer_hears_after_four_delays_and_the_linger(delay_ms, linger_ms):
+def test_ack_latency_is_four_delays_plus_linger(delay_ms, linger_ms):
     config = {"topics": {**SAFE, "partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 100}, "linger_ms": linger_ms},
               "network": {"delay": {"law": "constant", "delay_ms": delay_ms}}}
     latency = played(config, 5)._simulation.summary()["latency_ms"]
@@ -40,7 +40,7 @@ def test_a_producer_hears_after_four_delays_and_the_linger(delay_ms, linger_ms):
 
 
 def waits_ms(followers: int, seed: int, duration_s: float) -> dict:
-    """How long an acknowledgement takes where only the followers' round trips take time, exponential with mean 1 ms."""
+    """Acknowledgement latency when the only delay is the followers' round trips, which are exponential with mean 1 ms."""
     config = {
         "topics": {"partitions": 1, "replication_factor": followers + 1}, "brokers": {"count": followers + 1}, "consumers": {"count": 0},
         "producers": {"between": {"law": "constant", "delay_ms": 50}, "linger_ms": 0},
@@ -58,13 +58,13 @@ def test_an_acknowledgement_waits_for_the_slowest_follower(followers, expected):
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("followers", "expected"), [(2, 5.296), (4, 5.988)])
-def test_the_tail_of_acknowledgements_is_that_of_the_slowest_follower(followers, expected):
+def test_ack_p99_matches_slowest_follower(followers, expected):
     tails = [waits_ms(followers, seed, 300)["p99"] for seed in range(10)]
     half = 2.262 * stdev(tails) / sqrt(10)
     assert half < 0.2 and abs(mean(tails) - expected) <= max(1.5 * half, 0.005 * expected), (mean(tails), half, expected)
 
 
-def test_a_silent_follower_leaves_the_in_sync_set_after_thirty_to_forty_five_seconds():
+def test_silent_follower_leaves_isr_after_30_to_45_s():
     config = {"topics": {**SAFE, "partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 250}}}
     for cut_s in (5, 12):
         cuts = [(cut_s, "cut", "broker-0->broker-2"), (cut_s, "cut", "broker-2->broker-0")]
@@ -72,7 +72,7 @@ def test_a_silent_follower_leaves_the_in_sync_set_after_thirty_to_forty_five_sec
         assert len(partition(played(config, cut_s + 46, cuts)).isr) == 2
 
 
-def test_every_node_knows_in_the_end_what_the_controllers_have_committed():
+def test_committed_metadata_reaches_every_node():
     ended = world(played({"topics": SAFE}, 5))
     assert {len(node.records) for node in ended.of("controller")} == {node.committed for node in ended.of("controller")} == {2}
     assert {node.image.end for node in ended.of("broker")} == {2}

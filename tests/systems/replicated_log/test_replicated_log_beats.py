@@ -1,4 +1,4 @@
-"""The beats of the built-in scenarios are true of the state at their own time."""
+"""Each beat of the built-in scenarios matches the state at the time of that beat."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from tests.systems.replicated_log.logs import metrics, partition, world
 
 
 class Moment:
-    """A run that stands at a beat, with the actions of that instant done."""
+    """A run stopped at a beat, after the actions at that instant."""
 
     def __init__(self, playing):
         self.playing, self.nodes, self.figures = playing, world(playing).nodes, metrics(playing)
@@ -32,7 +32,7 @@ class Moment:
 
 
 def anything(_moment):
-    """For a beat that states nothing about the state."""
+    """For a beat that makes no claim about the state."""
     return True
 
 
@@ -113,7 +113,7 @@ def test_every_scenario_has_its_claims():
 @pytest.mark.quick_rows("log-first-records", "log-last-replica", "log-high-watermark", "log-zombie", "log-isolated-leader",
                         "log-late-write", "log-silent-follower", "log-bug-to-find", "log-group-slow-handler", "log-group-lost-work")
 @pytest.mark.parametrize("key", CLAIMS)
-def test_each_beat_is_true_at_its_time(key):
+def test_beat_claims_hold_at_beat_time(key):
     playing = prepare(builtin()[key], keep=False)
     for beat, claim in zip(builtin()[key].story("en"), CLAIMS[key], strict=True):
         if claim is not anything:

@@ -32,7 +32,7 @@ def test_the_summary_adds_up_under_a_nemesis(setup, tried):
             assert figures["acknowledged"] <= figures["stored"] <= figures["written"] - figures["refused"], seed
 
 
-def test_a_restart_takes_nothing_from_the_counts():
+def test_counters_survive_restart():
     actions = [(2.05, kind, node) for node in ("producer-0", "consumer-0") for kind in ("crash", "restart")]
     figures = metrics(played({"producers": CALM, "consumers": {"commit_s": 0}}, 3, actions))
     assert figures["written"] == figures["acknowledged"] == figures["read"] == figures["processed"] == 29
@@ -46,7 +46,7 @@ def test_compacted_records_are_not_lost():
     assert figures["compacted_unread"] == figures["acknowledged"] - figures["read"] > 20
 
 
-def test_without_acknowledgements_neither_deleted_records_nor_those_in_flight_are_lost():
+def test_acks_0_does_not_count_expired_or_in_flight_records_as_lost():
     config = {"topics": {"retention_s": 1, "segment_s": 0.5}, "brokers": {"cleanup_s": 1}, "producers": CALM | {"acks": "0"},
               "network": {"produce": {"law": "constant", "delay_ms": 400}}}
     figures = metrics(played(config, 5))
@@ -54,7 +54,7 @@ def test_without_acknowledgements_neither_deleted_records_nor_those_in_flight_ar
 
 
 @pytest.mark.parametrize(("kind", "lost"), [("crash", 0), ("remove", 10)])
-def test_the_records_of_an_offline_partition_are_lost_once_no_disk_has_them(kind, lost):
+def test_offline_partition_records_are_lost_only_if_on_no_disk(kind, lost):
     actions = [(1, "send", "producer-0", {"records": 10}), (2, kind, "broker-0")]
     figures = metrics(played({"topics": {"partitions": 1}, "producers": {"between": None}}, 12, actions))
     assert (figures["offline"], figures["lost"]) == (1, lost)

@@ -21,7 +21,7 @@ QUIET = {"topics": SAFE, "producers": {"between": {"law": "constant", "delay_ms"
 
 
 def history(document, seed, every_heartbeat):
-    """(every field after each instant, the operations, the metrics, the number of messages)."""
+    """Returns (every field after each instant, operations, metrics, number of messages)."""
     playing = prepare(with_config(document, CONSTANT | {"every_heartbeat": every_heartbeat}), seed)
     simulation = playing._simulation
     simulation.recording.next_ns = NEVER  # no samples
@@ -42,7 +42,7 @@ def _comparable(row):
 
 
 def differences(document, seed=None):
-    """The first changes that differ, and the share of the messages that are still sent."""
+    """The first changes that differ, and the fraction of messages still sent with elision."""
     sent, skipped = (history(document, seed, every) for every in (True, False))
     found = sorted(key for key in sent[0] | skipped[0] if sent[0].get(key, ...) != skipped[0].get(key, ...))[:3]
     return found or [name for nth, name in ((1, "operations"), (2, "metrics")) if sent[nth] != skipped[nth]], skipped[3] / sent[3]
@@ -51,7 +51,7 @@ def differences(document, seed=None):
 @pytest.mark.quick_rows("log-last-replica")
 @pytest.mark.parametrize("key", ["log-last-replica", "log-first-records", "log-high-watermark", "log-isolated-leader", "log-zombie",
                                  "log-late-write", "log-silent-follower", "log-group-lost-work"])
-def test_the_faults_of_a_scenario_give_the_same_history(key):
+def test_elision_preserves_scenario_history(key):
     found, share = differences(builtin()[key])
     assert found == [] and share < 1
 
@@ -59,7 +59,7 @@ def test_the_faults_of_a_scenario_give_the_same_history(key):
 @pytest.mark.quick_rows("plain-1 seeds")
 @pytest.mark.parametrize("tried", seeds(1, 20, first=21, pieces=2))
 @pytest.mark.parametrize("setup", SETUPS)
-def test_a_nemesis_gives_the_same_history(setup, tried):
+def test_elision_is_exact_under_faults(setup, tried):
     for seed in tried:
         assert differences(scenario(SETUPS[setup], 5), seed)[0] == [], seed
 
@@ -73,7 +73,7 @@ def test_a_nemesis_gives_the_same_history(setup, tried):
     pytest.param({"controllers": {"count": 5}, "clocks": {"skew_ms": 500}}, id="five controllers"),
     pytest.param({"brokers": {"lag_time_max_s": 0.3}}, id="lag limit below the fetch wait"),
     pytest.param({"disk": {"fsync_ms": 30}, "stagger_ms": 700}, id="slow disks and late starts")])
-def test_the_history_is_the_same_at_the_edges_of_timeouts(more):
+def test_elision_is_exact_at_timeout_boundaries(more):
     faults = [(4.2, "crash", "controller-0"), (5.3, "crash", "broker-1"), (6.1, "restart", "controller-0")]
     assert differences(scenario(changed(QUIET, more), 17, faults))[0] == []
 
@@ -82,6 +82,6 @@ def test_the_history_is_the_same_at_the_edges_of_timeouts(more):
     pytest.param(scenario(QUIET | {"topics": {"partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 1025}}}, 4),
                  id="fetches"),
     pytest.param(scenario({"producers": {"count": 0}}, 5, [(2, "crash", "controller-0")]), id="controllers")])
-def test_the_comparison_notices_skipped_messages_that_take_too_long(document, monkeypatch):
+def test_comparison_detects_excess_delay_of_elided_messages(document, monkeypatch):
     monkeypatch.setattr(elision, "_typical_and_longest_ms", lambda delay: (delay.delay_ms + 1, delay.delay_ms + 1))
     assert differences(document)[0]

@@ -1,4 +1,4 @@
-"""Protective features against the faults that they exist for, and without them; options at their ties and extremes."""
+"""Protective features against the faults that they target, enabled and disabled; boundary values of the options."""
 
 from collections import Counter
 
@@ -25,7 +25,7 @@ BROKER_DIES = [(1, "crash", "broker-2")]
 
 @pytest.mark.parametrize("acks", ["all", "0"])
 @pytest.mark.parametrize("partitioner", ["sticky", "round_robin", "keys"])
-def test_only_records_with_a_key_go_to_a_partition_without_a_leader(partitioner, acks):
+def test_only_keyed_records_go_to_leaderless_partition(partitioner, acks):
     producers = every(200) | {"partitioner": partitioner, "acks": acks, "batch_bytes": 300}
     written = partitions_written(played(NOBODY | {"producers": producers}, 30, BROKER_DIES), 14)
     assert written["t0-0"] > 10 and written["t0-1"] > 10 and (written["t0-2"] > 10 if partitioner == "keys" else not written["t0-2"])
@@ -33,19 +33,19 @@ def test_only_records_with_a_key_go_to_a_partition_without_a_leader(partitioner,
 
 
 @pytest.mark.parametrize("partitioner", ["sticky", "round_robin"])
-def test_a_record_stays_in_its_topic_although_none_of_its_partitions_has_a_leader(partitioner):
+def test_record_stays_in_topic_when_all_partitions_are_leaderless(partitioner):
     config = NOBODY | {"topics": {"count": 3, "partitions": 1}, "producers": every(400) | {"partitioner": partitioner, "batch_bytes": 1}}
     assert partitions_written(played(config, 30, BROKER_DIES), 14)["t2-0"] > 5
 
 
-def test_a_partition_that_is_back_is_written_again_once_the_metadata_has_expired():
+def test_recovered_partition_gets_writes_after_metadata_expires():
     config = NOBODY | {"producers": every(3000) | {"partitioner": "round_robin", "delivery_timeout_s": 30}}
     ended = played(config, 400, [*BROKER_DIES, (80, "restart", "broker-2")])
     assert not partitions_written(ended, 80, 300)["t0-2"] and partitions_written(ended, 370)["t0-2"]
 
 
 @pytest.mark.parametrize("fault", ["crash", "shut_down"])
-def test_a_producer_without_acknowledgements_finds_the_new_leader(fault):
+def test_acks_0_producer_finds_new_leader(fault):
     config = NOBODY | {"topics": {**SAFE, "partitions": 1}, "producers": every(250) | {"acks": "0"}}
     figures = metrics(played(config, 20, [(1, fault, "broker-0"), (3, "restart", "broker-0")]))
     assert figures["lost"] <= 4 * 11 and figures["stored"] >= 4 * 8
@@ -54,7 +54,7 @@ def test_a_producer_without_acknowledgements_finds_the_new_leader(fault):
 @pytest.mark.parametrize(("more", "twice", "warned"), [
     ({}, 0, False), ({"idempotence": False}, 3, False), ({"in_flight": 5}, 0, False),
     ({"in_flight": 6}, 3, True), ({"acks": "1"}, 3, True)])
-def test_idempotence_stores_a_retried_batch_once_and_never_goes_off_silently(more, twice, warned):
+def test_idempotence_deduplicates_retries_and_warns_when_disabled(more, twice, warned):
     config = NOBODY | {"topics": {"partitions": 1}, "producers": {"between": None, "request_timeout_s": 1, **more}}
     actions = [(1, "cut", "broker-0->producer-0"), (1.1, "send", "producer-0", {"records": 3}), (1.5, "heal", "")]
     playing = prepare(scenario(config, 4, actions))
@@ -98,7 +98,7 @@ def test_a_leading_controller_that_loses_its_disk_does_not_follow_itself():
 
 
 @pytest.mark.parametrize(("poll_limit_s", "read"), [(1.0, 20), (0.999, 0)])
-def test_work_that_takes_exactly_the_poll_interval_keeps_the_consumer_in_its_group(poll_limit_s, read):
+def test_consumer_stays_in_group_at_exactly_max_poll_interval(poll_limit_s, read):
     consumers = {"protocol": "consumer", "reset": "earliest", "records_a_poll": 10, "poll_limit_s": poll_limit_s,
                  "work": {"law": "constant", "delay_ms": 100}}
     config = {"topics": {"partitions": 1}, "producers": {"between": None}, "consumers": consumers}
@@ -107,7 +107,7 @@ def test_work_that_takes_exactly_the_poll_interval_keeps_the_consumer_in_its_gro
 
 
 @pytest.mark.parametrize(("timeout_s", "lag_goes"), [(60, True), (600, False)])
-def test_the_transaction_timeout_frees_readers_from_a_dead_producer(timeout_s, lag_goes):
+def test_transaction_timeout_unblocks_consumers_of_dead_producer(timeout_s, lag_goes):
     config = {"topics": {"partitions": 1}, "consumers": {"isolation": "read_committed"},
               "producers": {"between": None, "transaction_ms": 1000, "transaction_timeout_s": timeout_s}}
     figures = metrics(played(config, 75, [(1, "send", "producer-0", {"records": 5}), (1.5, "crash", "producer-0")]))
@@ -115,7 +115,7 @@ def test_the_transaction_timeout_frees_readers_from_a_dead_producer(timeout_s, l
 
 
 @pytest.mark.parametrize(("least", "acknowledged"), [(2, 5), (3, 0), (15, 0)])
-def test_a_minimum_of_all_replicas_refuses_writes_after_one_failure(least, acknowledged):
+def test_min_isr_of_all_replicas_rejects_writes_after_one_failure(least, acknowledged):
     config = changed(NOBODY, {"topics": {**SAFE, "partitions": 1, "min_insync_replicas": least}, "producers": {"between": None}})
     ended = played(config, 13, [*BROKER_DIES, (12, "send", "producer-0", {"records": 5})])
     assert partition(ended).isr == (0, 1) and metrics(ended)["acknowledged"] == acknowledged

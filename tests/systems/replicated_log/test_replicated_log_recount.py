@@ -1,4 +1,4 @@
-"""The summary and the gauges agree with a naive recount from the trace, above all while consumer lag grows."""
+"""The summary and the gauges agree with a naive recount from the trace, especially while consumer lag grows."""
 
 from math import isnan
 
@@ -15,7 +15,7 @@ def constant(delay_ms):
 
 BASE = {"topics": {"partitions": 2}, "producers": {"between": constant(250), "partitioner": "round_robin", "linger_ms": 0},
         "consumers": {"protocol": "classic", "session_s": 6, "heartbeat_s": 1, "commit_s": 2}, "coordinators": {"first_wait_s": 0.6}}
-"""Four records a second, one to a batch."""
+"""Four records per second, one per batch."""
 SLOW = {"consumers": {"work": constant(500)}}
 RETENTION = {"topics": {"partitions": 1, "retention_s": 3, "segment_s": 1}, "brokers": {"cleanup_s": 1}}
 DIES = [(10.1, "crash", "consumer-0")]
@@ -32,7 +32,7 @@ GROWING = {
 
 
 def checked(document, seed=None, groups=1):
-    """Compare everything that both sides count; the recount."""
+    """Asserts that the system and the recount agree on everything that both count, and returns the recount."""
     recount = Recount(document, seed)
     figures, sent, polled = recount.figures, recount.sent(), recount.polled()
     assert_conserved(figures, groups)
@@ -51,7 +51,7 @@ def checked(document, seed=None, groups=1):
 
 @pytest.mark.quick_rows("dead consumer", "slow consumer with long polls")
 @pytest.mark.parametrize("case", GROWING)
-def test_growing_lag_is_seen_and_never_expected_to_go(case):
+def test_growing_lag_is_reported_without_drain_time(case):
     more, actions = GROWING[case]
     recount = checked(scenario(changed(BASE, more), 30, actions), groups=more.get("consumers", {}).get("groups", 1))
     assert recount.figures["lag"] >= 2 * 20 and recount.figures["lag_age"] > 10
@@ -67,7 +67,7 @@ def test_lag_grows_behind_an_open_transaction():
 
 
 @pytest.mark.proof
-def test_the_lag_of_an_offline_partition_stays():
+def test_offline_partition_lag_persists():
     more = changed(SLOW, {"topics": {"partitions": 1}, "consumers": {"records_a_poll": 1, "protocol": "none"}})
     recount = checked(scenario(changed(BASE, more), 30, [(1.1, "pause", "consumer-0"), (15.1, "crash", "broker-0"),
                                                          (16.1, "resume", "consumer-0")]))
@@ -79,7 +79,7 @@ def test_the_lag_of_an_offline_partition_stays():
 @pytest.mark.quick_rows("slow-latest")
 @pytest.mark.parametrize("reset", ["latest", "earliest"])
 @pytest.mark.parametrize("consumer", ["slow", "dead", "back"])
-def test_records_that_retention_overtakes_are_counted_and_are_not_work(consumer, reset):
+def test_records_expired_unread_are_counted_but_not_as_processed(consumer, reset):
     actions = {"slow": [], "dead": DIES, "back": [*DIES, (20.1, "restart", "consumer-0")]}[consumer]
     more = {"consumers": {"reset": reset, "records_a_poll": 2, "commit_s": 0, "work": constant(700 if consumer == "slow" else 1)}}
     recount = checked(scenario(changed(changed(BASE, RETENTION), more), 30, actions))
@@ -92,8 +92,8 @@ def test_records_that_retention_overtakes_are_counted_and_are_not_work(consumer,
 
 
 @pytest.mark.proof
-def test_the_time_until_the_lag_is_gone_comes_true():
-    """80 records pile up; then 8 a second are processed, in polls of 5 s, and 4 come in."""
+def test_lag_drain_time_estimate_is_accurate():
+    """A backlog of 80 records builds up; then 8 per second are processed, in polls of 5 s, while 4 per second arrive."""
     more = {"consumers": {"protocol": "none", "work": constant(125), "records_a_poll": 40}}
     recount = checked(scenario(changed(BASE, more), 60, [(1.1, "pause", "consumer-0"), (21.1, "resume", "consumer-0")]))
     predicted = [at_ns / 1e9 + gauges["lag_gone_in"] for at_ns, gauges, _lag in recount.samples if 32e9 < at_ns < 36e9]

@@ -1,4 +1,4 @@
-"""Transactions keep their isolation level whatever breaks, and both the run's own promise and the judge of histories see who does not."""
+"""Transactions keep their isolation level under faults, and both the run's invariant and the history checker detect violations."""
 
 from collections import Counter
 
@@ -19,13 +19,13 @@ from tests.systems.replicated_store.stores import DESIGNS, breaches, built, hist
 from tests.systems.witnesses import stored
 
 LEVELS = {"serializable": "strict-serializable", "snapshot": "snapshot-isolation", "read_committed": "read-committed"}
-"""What each isolation is called where histories are judged."""
+"""The history checker's name for each isolation level."""
 SPAN_NS = 600 * MS
 PIECES = [range(first, first + 50) for first in range(1, 1001, 50)]
 
 
 def lived(isolation: str, seed: int):
-    """A run in which much breaks; the workload goes round with the seed."""
+    """A run with many faults. The seed selects the workload in rotation."""
     return ran(transactional(isolation, seed), seed, SPAN_NS)
 
 
@@ -35,14 +35,14 @@ def with_bug(bug: str, seed: int):
 
 
 def verdict(protocol, level: str) -> str:
-    """What the judge says of what its clients saw."""
+    """The checker's verdict on the clients' history."""
     return judge(history(protocol), (level,)).verdicts[0].verdict
 
 
 @pytest.mark.proof
 @pytest.mark.parametrize("tried", seeds(12, 120))
 @pytest.mark.parametrize("isolation", LEVELS)
-def test_whatever_breaks_the_isolation_level_is_kept(isolation, tried):
+def test_isolation_level_holds_under_faults(isolation, tried):
     committed = 0
     for seed in tried:
         protocol = lived(isolation, seed)
@@ -55,8 +55,8 @@ def test_whatever_breaks_the_isolation_level_is_kept(isolation, tried):
 @pytest.mark.proof
 @pytest.mark.parametrize("tried", PIECES, ids=lambda tried: f"{tried[0]}-{tried[-1]}")
 @pytest.mark.parametrize("isolation", LEVELS)
-def test_a_thousand_seeds_with_the_nemesis_of_a_hunt_break_nothing(isolation, tried):
-    """Every promise is kept, and the judge agrees, with the clients of each workload in turn."""
+def test_hunt_of_1000_seeds_finds_no_violation(isolation, tried):
+    """Every invariant holds and the checker agrees, rotating through the workloads."""
     for seed in tried:
         config = {"replication": {"name": "transactions", "isolation": isolation, "workload": list(WORKLOADS)[seed % len(WORKLOADS)]}}
         document = hunted(builtin()["store-write-skew"], config | {"keys": 4})
@@ -73,7 +73,7 @@ def test_the_history_checker_rejects_the_witness_of_each_bug(bug, isolation):
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("twin", "isolation"), OF_TRANSACTIONS)
-def test_a_twin_is_caught_by_its_promise_and_by_the_judge_and_they_agree(twin, isolation):
+def test_planted_bug_is_caught_by_both_invariant_and_checker(twin, isolation):
     level = LEVELS[isolation].removeprefix("strict-")
     caught = 0
     for seed in range(1, 21):
@@ -86,7 +86,7 @@ def test_a_twin_is_caught_by_its_promise_and_by_the_judge_and_they_agree(twin, i
 
 @pytest.mark.parametrize(("isolation", "seen"), [
     ("serializable", set()), ("snapshot", {"write_skew"}), ("read_committed", {"write_skew", "lost_update", "read_skew"})])
-def test_a_weaker_level_lets_more_happen(isolation, seen):
+def test_weaker_level_has_more_anomalies(isolation, seen):
     counts = Counter()
     for workload in ("registers", "on_call"):
         config = {"replication": DESIGNS[isolation] | {"workload": workload}, "replicas": 3, "clients": 6, "keys": 4, "think_ms": 5}
@@ -96,8 +96,10 @@ def test_a_weaker_level_lets_more_happen(isolation, seen):
 
 
 @pytest.mark.parametrize("point", ["all_voted_yes", "decision_logged"])
-def test_a_coordinator_that_crashes_leaves_nothing_half_done(point):
-    """Who is in doubt waits for it: before the decision is on its disk all of it is undone, afterwards all of it happens."""
+def test_coordinator_crash_preserves_atomicity(point):
+    """In-doubt participants block on the coordinator. The transaction aborts if the crash precedes the durable decision, and commits
+    otherwise.
+    """
     config = {"replication": DESIGNS["serializable"] | {"workload": "transfers"}, "replicas": 2, "keys": 2, "clients": 1, "think_ms": 10}
     protocol = built(config, 1, 2 * S)
     protocol.advance(200 * MS)
@@ -113,8 +115,8 @@ def test_a_coordinator_that_crashes_leaves_nothing_half_done(point):
     assert sum(balance(replica.store[key].value) for replica, key in zip(replicas, "xy", strict=True)) == 2 * OPENING
 
 
-def test_money_is_neither_made_nor_lost_whatever_breaks():
-    """Every transaction that read both accounts of a bank with two saw all of it."""
+def test_total_balance_is_conserved_under_faults():
+    """In a bank with two accounts, every transaction that reads both sees the full total."""
     seen = 0
     for seed in range(1, 9):
         for isolation in ("serializable", "snapshot"):
@@ -128,7 +130,7 @@ def test_money_is_neither_made_nor_lost_whatever_breaks():
 
 
 @pytest.mark.parametrize("workload", WORKLOADS)
-def test_a_write_by_hand_is_a_transaction_whatever_is_written(workload):
+def test_manual_write_of_any_value_is_a_transaction(workload):
     config = {"replication": DESIGNS["serializable"] | {"workload": workload}, "replicas": 2, "keys": 2, "clients": 2, "think_ms": 20}
     protocol = built(config, 1, S)
     protocol.advance(100 * MS)

@@ -18,7 +18,7 @@ READS_ONLY = {"create": 0, "write": 0, "append": 0, "read": 1, "delete": 0}
 
 
 def document(design: dict, duration_s: float = 40, actions: tuple = (), **config):
-    """actions: (at_s, kind, target), and params where there are any."""
+    """actions: (at_s, kind, target), with optional params."""
     config = {"design": design, "racks": 3, "nodes_per_rack": 2, "files": 6, "size": {"law": "constant", "mb": 10}, "append_mb": 1,
               "clients": 2, "think_ms": 700, "client_timeout_ms": 1000, **config}
     rows = [{"at_ns": round(at_s * S), "kind": kind, "target": target, "params": params[0] if params else {}}

@@ -1,4 +1,4 @@
-"""Each beat of the built-in scenarios is true of the state at its own time."""
+"""Each beat of the built-in scenarios matches the state at the time of that beat."""
 
 from collections import Counter
 
@@ -21,7 +21,7 @@ def declared(run, t_ns: int, liveness: str) -> list[str]:
 
 
 def holders(run, t_ns: int) -> dict[int, set[str]]:
-    """Block -> the nodes on whose disks it lies."""
+    """Block -> the nodes that store it on disk."""
     found = {}
     for node in run.of("data_node"):
         for block in run.at(t_ns, node, "blocks") if run.at(t_ns, node, "state") != "removed" else ():

@@ -33,14 +33,14 @@ def test_every_operation_ends_once(design, seed):
 
 
 @pytest.mark.parametrize("crashed", [1, 4, 6])
-def test_blocks_are_unavailable_before_the_name_node_knows(crashed):
+def test_blocks_are_unavailable_before_crash_is_detected(crashed):
     crashes = tuple((1, "crash", f"data_node-{number}") for number in range(crashed))
     run = Replay(document(DESIGNS["hdfs"], 2, crashes, files=20, mix=READS_ONLY), 1)
     unavailable = run.metrics["blocks"] - len(replicas(run, "data_node"))
     assert (run.metrics["unavailable"], run.metrics["lost"]) == (unavailable, 0) and (unavailable > 0) == (crashed > 1)
 
 
-def test_a_request_without_a_timeout_is_noticed(monkeypatch):
+def test_request_without_timeout_is_detected(monkeypatch):
     monkeypatch.setattr(HdfsClient, "_try", lambda client: client.send("name_node-0", client._asked))
     with pytest.raises(AssertionError, match="hangs"):
         assert_operations_end(Replay(document(DESIGNS["hdfs"], 20, ((1, "crash", "name_node-0"), (6, "restart", "name_node-0")))), 1)
@@ -51,7 +51,7 @@ def test_a_request_without_a_timeout_is_noticed(monkeypatch):
     ("hdfs", "data_node", 12, 3), ("hdfs with a standby", "data_node", 12, 3),
     ("gfs", "chunkserver", 12, 3), ("hashed", "data_node", 12, 2),
 ])
-def test_after_the_faults_every_block_has_its_replicas_and_no_more(design, role, count, wanted):
+def test_replication_factor_is_restored_exactly_after_faults(design, role, count, wanted):
     for seed in range(1, 6):
         run = Replay(document(DESIGNS[design], 50, nemesis=NEMESIS | {"until_share": 0.4}, mix=READS_ONLY, think_ms=3000), seed)
         assert replicas(run, role) == dict.fromkeys(range(count), wanted), seed
@@ -60,7 +60,7 @@ def test_after_the_faults_every_block_has_its_replicas_and_no_more(design, role,
 
 
 @pytest.mark.parametrize("crashed", [(0, 1, 2, 3), (0, 1, 2, 3, 4), (0, 2, 3, 4, 5)], ids=str)
-def test_the_blocks_of_hdfs_add_up_when_too_few_nodes_are_left(crashed):
+def test_hdfs_block_counts_add_up_with_too_few_nodes(crashed):
     run = Replay(document(DESIGNS["hdfs"], 15, tuple((1, "crash", f"data_node-{nth}") for nth in crashed), clients=0))
     left = replicas(run, "data_node")
     assert max(left.values()) < 3 and run.metrics["under_replicated"] == len(left)

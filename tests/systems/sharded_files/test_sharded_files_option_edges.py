@@ -1,4 +1,4 @@
-"""Protective features at their defaults against the faults that they exist for, and without them; ties and extremes of the options."""
+"""Protective features against the faults that they target, at their defaults and disabled; boundary values of the options."""
 
 import pytest
 
@@ -10,7 +10,7 @@ HEADS = {"hdfs": "name_node-0", "gfs": "master-0", "hashed": "administrator-0"}
 
 
 def run_of(design: dict, duration_s: float, *actions, **config):
-    """actions: (at_s, kind, target), and params where there are any."""
+    """actions: (at_s, kind, target), with optional params."""
     return played({**SMALL, "design": design, **config}, 1, duration_s, [(at_s * 1000, *rest) for at_s, *rest in actions])
 
 
@@ -25,7 +25,7 @@ def replicas(run, role: str) -> list[int]:
     ({"name": "hashed", "shards": 12}, "data_node", 30, {"gives_up": False}, 2),
 ], ids=["hdfs", "gfs", "hashed"])
 @pytest.mark.proof
-def test_the_replicas_of_a_crashed_node_are_made_again(design, role, dead_s, off, wanted):
+def test_crashed_node_blocks_are_re_replicated(design, role, dead_s, off, wanted):
     crash = (5, "crash", f"{role}-1")
     assert replicas(run_of(design, dead_s, crash), role)[0] == wanted - 1
     assert replicas(run_of(design, dead_s + 40, crash), role) == [wanted]
@@ -40,7 +40,7 @@ def test_every_placement_survives_the_loss_of_a_rack_unless_there_is_one_replica
 
 
 @pytest.mark.parametrize(("standby", "outcome"), [(True, "ok"), (False, "fail")])
-def test_a_standby_serves_after_the_name_node_has_crashed(standby, outcome):
+def test_standby_serves_after_namenode_crash(standby, outcome):
     run = run_of({"name": "hdfs", "standby": standby}, 220, (5, "crash", "name_node-0"), (30, "read", "client-0", {"file": "f0"}))
     assert [operation.outcome for operation in run.cluster.operations] == [outcome]
 
@@ -58,7 +58,7 @@ def test_safe_mode_refuses_changes_after_a_restart(design, refused):
     {"name": "hashed", "shards": 12, "alive_ms": 1000, "dead_after_s": 1},
 ], ids=str)
 @pytest.mark.proof
-def test_a_timeout_equal_to_the_interval_declares_nobody_dead(design):
+def test_timeout_equal_to_interval_marks_no_node_dead(design):
     run = run_of(design, 30, think_ms=1000, **CONSTANT)
     assert "dead" not in run.cluster.nodes[HEADS[design["name"]]].liveness.values() and not breaches(run)
     assert run.cluster.telling.outcomes["ok"] > 10 and run.cluster.operations[-1].invoked_ns > 20 * S

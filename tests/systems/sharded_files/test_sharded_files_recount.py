@@ -15,7 +15,7 @@ COUNTERS = {
     "gfs": {"retried": "client", "cloned": "chunkserver", "collected": "chunkserver"},
     "hashed": {"moved": "data_node", "moved_mb": "data_node", "redirected": "client"},
 }
-"""Design -> metric -> the role whose field of the same name counts it, from 0 again after a restart."""
+"""Design -> metric -> the role that counts it in a field of the same name, which resets to 0 on restart."""
 RACK_LOST = ((1.05, "lose_rack", "", {"rack": 1}), (1.05, "crash", "data_node-0"), (12.05, "restore_rack", "", {"rack": 1}))
 
 
@@ -45,7 +45,7 @@ def test_counters_under_the_nemesis(design):
     ("hashed", ((1, "add_data_node", ""),), "moved", ["data_node-6"]),
 ], ids=list(COUNTERS))
 @pytest.mark.proof
-def test_a_restart_takes_nothing_off_the_totals(design, fault, key, restarted):
+def test_totals_survive_restart(design, fault, key, restarted):
     restarts = [(at_s, kind, node) for at_s, kind in ((15, "crash"), (15.1, "restart")) for node in restarted]
     run = Replay(document(DESIGNS[design], 16, (*fault, *restarts), clients=0))
     assert_counters(run, design)
@@ -53,7 +53,7 @@ def test_a_restart_takes_nothing_off_the_totals(design, fault, key, restarted):
 
 
 def assert_block_gauges(run) -> None:
-    """At each sample at which no report is on its way, from the disks of the nodes that are not declared dead."""
+    """Recomputes the block gauges from the disks of the nodes not declared dead, at each sample with no block report in flight."""
     reports = [m for kind in ("BlockReceived", "BlockDeleted", "BlockReport") for m in run.sent(kind)]
     for sample in run.samples[::3]:
         t = sample["t_ns"]
@@ -67,7 +67,7 @@ def assert_block_gauges(run) -> None:
         assert sample["spread"] == pytest.approx(max(used) - min(used), abs=1e-6), t
 
 
-def test_the_gauges_of_hdfs():
+def test_hdfs_gauges():
     run = Replay(document(DESIGNS["hdfs"], 16, RACK_LOST, clients=0))
     assert_block_gauges(run)
     history = run.histories["name_node-0", "under_replicated"]
@@ -78,15 +78,15 @@ def test_the_gauges_of_hdfs():
     assert run.metrics["healthy_s"] == (last_ns - history[1][0]) / S
 
 
-def test_the_recount_notices_lost_blocks_that_count_as_under_replicated(monkeypatch):
+def test_recount_detects_lost_blocks_counted_as_under_replicated(monkeypatch):
     monkeypatch.setattr(BlockMap, "counts", lambda blocks: (len(blocks.why), len(blocks.queues[-1]), len(blocks.pending)))
     with pytest.raises(AssertionError):
         assert_block_gauges(Replay(document(DESIGNS["hdfs"], 10, RACK_LOST[:2], clients=0)))
 
 
 @pytest.mark.parametrize(("design", "head", "node"), [("hdfs", "name_node-0", "data_node"), ("gfs", "master-0", "chunkserver")])
-def test_block_counts_are_unknown_while_nobody_has_counted(design, head, node):
-    """Two nodes are left for three replicas. The head is down from 8 s to 10 s, and then has to count again."""
+def test_block_counts_are_unknown_until_recounted(design, head, node):
+    """Two nodes remain for three replicas. The NameNode or master is down from 8 s to 10 s, and then has to recount."""
     crashes = [(1, "crash", f"{node}-{nth}") for nth in range(4)]
     run = Replay(document(DESIGNS[design] | {"replication": 5}, 16, (*crashes, (8, "crash", head), (10, "restart", head)), clients=0))
     counts = {round(sample["t_ns"] / S, 2): sample["under_replicated"] for sample in run.samples if sample["t_ns"] > 7.5 * S}
@@ -95,7 +95,7 @@ def test_block_counts_are_unknown_while_nobody_has_counted(design, head, node):
 
 
 @pytest.mark.proof
-def test_a_repair_that_is_not_over_has_no_duration_and_a_crashed_name_node_no_counts():
+def test_unfinished_repair_has_no_duration_and_crashed_namenode_has_no_counts():
     healed, again = ((1, "crash", "data_node-0"),), tuple((10, "crash", f"data_node-{nth}") for nth in (1, 2, 3))
     assert Replay(document(DESIGNS["hdfs"], 10, healed, clients=0)).metrics["healthy_s"] > 0
     metrics = Replay(document(DESIGNS["hdfs"], 18, (*healed, *again, (17, "crash", "name_node-0")), clients=0)).metrics
@@ -103,7 +103,7 @@ def test_a_repair_that_is_not_over_has_no_duration_and_a_crashed_name_node_no_co
 
 
 @pytest.mark.proof
-def test_the_clones_of_gfs_are_counted_while_they_run():
+def test_gfs_gauge_counts_clones_in_progress():
     run = Replay(document(DESIGNS["gfs"] | {"clone_mb_s": 7}, 12, ((1, "crash", "chunkserver-0"),), clients=0))
     pairs = [(sample["replicating"], len(run.at(sample["t_ns"], "master-0", "clones"))) for sample in run.samples if sample["t_ns"] > S]
     assert all(gauge == clones for gauge, clones in pairs) and any(gauge for gauge, _clones in pairs)

@@ -1,4 +1,4 @@
-"""A small OpenID provider on loopback, for tests: it signs in whom it is told to, and checks what it is asked."""
+"""A mock OpenID provider on loopback: it signs in the configured user and validates the requests it receives."""
 
 import json
 import threading
@@ -15,9 +15,9 @@ KEY = rsa.generate_private_key(65537, 2048)
 
 
 class Provider(ThreadingHTTPServer):
-    """claims: what it says of who signs in. lies: what its ID token says instead of the truth.
+    """claims: the claims of the user who signs in. lies: claims to override in the ID token.
 
-    supported: the client authentication methods that it announces; registered: the one that it accepts; used: those that it saw.
+    supported: the client authentication methods that it advertises; registered: the one that it accepts; used: those that it has seen.
     """
 
     daemon_threads = True
@@ -30,14 +30,14 @@ class Provider(ThreadingHTTPServer):
         threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
 
     def authorise(self, address: str) -> str:
-        """What a browser does that is sent to `address`, once the person has signed in there: where it is sent back to."""
+        """Simulate a browser that is redirected to `address` and signs in there. Returns the callback URL."""
         parts = urlsplit(address)
         self.asked = dict(parse_qsl(parts.query))
         assert parts.path == "/authorize" and self.asked["client_id"] == "distviz" and "openid" in self.asked["scope"].split()
         return f"{self.asked['redirect_uri']}?{urlencode({'code': 'a code', 'state': self.asked['state']})}"
 
     def knows_client(self, body: dict, authorization: str | None) -> bool:
-        """Whether the client authenticates as it is registered."""
+        """Whether the client authenticates with its registered method and credentials."""
         self.used.append("client_secret_basic" if authorization else "client_secret_post")
         if authorization:
             assert "client_secret" not in body
@@ -47,7 +47,7 @@ class Provider(ThreadingHTTPServer):
         return self.used[-1] == self.registered and given == ["distviz", self.secret]
 
     def token(self, body: dict) -> dict:
-        """The tokens for the code."""
+        """Exchange the authorization code for tokens."""
         proof = urlsafe_b64encode(sha256(body["code_verifier"].encode()).digest()).rstrip(b"=").decode()
         assert (body["code"], proof) == ("a code", self.asked["code_challenge"])
         told = {"iss": self.url, "aud": "distviz", "sub": self.claims["sub"], "nonce": self.asked["nonce"], "exp": time.time() + 60}
@@ -55,7 +55,7 @@ class Provider(ThreadingHTTPServer):
 
 
 class Answer(BaseHTTPRequestHandler):
-    """The addresses of a provider."""
+    """The provider's endpoints."""
 
     def do_GET(self):
         url = self.server.url

@@ -1,4 +1,4 @@
-"""A class gets its accounts from the list that its teacher has, and nobody gets two."""
+"""Importing a teacher's class list creates accounts without duplicates."""
 
 import csv
 import io
@@ -17,14 +17,14 @@ ROWS = [["Username", "E-Mail", "First name", "Last name"], ADA, JOSE]
 
 
 def text(rows=ROWS, separator=",", end="\n"):
-    """Rows as a file of a spreadsheet."""
+    """The rows as CSV text."""
     file = io.StringIO()
     csv.writer(file, delimiter=separator, lineterminator=end).writerows(rows)
     return file.getvalue()
 
 
 def people(content: bytes):
-    """Who is in a file, without what is known of them."""
+    """The username, e-mail address, first name and last name of each user in a file."""
     return [tuple(person)[:4] for person in read(ContentFile(content))]
 
 
@@ -39,12 +39,12 @@ LISTS = {
 
 
 @pytest.mark.parametrize("content", LISTS.values(), ids=LISTS)
-def test_a_list_is_read_as_people_have_it(content):
+def test_common_list_layouts_are_parsed(content):
     assert people(content.encode()) == [tuple(ADA), tuple(JOSE)]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le", "cp1252"])
-def test_a_list_is_read_as_their_spreadsheet_saves_it(encoding):
+def test_spreadsheet_encodings_are_decoded(encoding):
     assert people(text(separator="\t").encode(encoding)) == [tuple(ADA), tuple(JOSE)]
 
 
@@ -61,23 +61,23 @@ def test_addresses_alone_are_enough():
 @pytest.mark.parametrize(("content", "words"), [
     (b"points,grade\n1,2\n", "a column called username or email"), (b"username,email\n,\n", "The list contains no users"),
     (b"PK\x03\x04 [Content_Types].xml", "spreadsheet")])
-def test_a_file_that_is_no_list_is_refused_with_a_reason(content, words):
+def test_invalid_file_is_rejected_with_a_reason(content, words):
     with pytest.raises(Mistake, match=words):
         read(ContentFile(content))
 
 
-def test_a_row_that_cannot_be_an_account_says_why():
+def test_invalid_row_has_an_error_message():
     found = read(ContentFile(b"username,email,name\nada lovelace,ada@example.org,\nbob,nowhere,\n,,Carol\n"))
     assert [bool(person.wrong) for person in found] == [True] * 3
 
 
 def sent(client, content=None, **more):
-    """Send a list, and confirm what is shown."""
+    """Upload a list and confirm the preview."""
     page = client.post("/admin/auth/user/import/", {"file": ContentFile(content or text().encode(), "class.csv"), **more})
     return page, client.post("/admin/auth/user/import/", {"people": page.context["kept"]})
 
 
-def test_a_class_gets_accounts_and_links_and_nobody_gets_two(boss, person, client_of):
+def test_import_creates_accounts_and_links_idempotently(boss, person, client_of):
     person("Jose")
     page, done = sent(boss, group="Summer")
     assert [(person.username, person.known)
@@ -100,7 +100,7 @@ def test_links_are_downloaded_for_a_mail_merge(boss):
     assert row["username"] == "ada" and row["first_name"] == "'=1+1" and "/accounts/reset/" in row["link"]
 
 
-def test_an_administrator_gives_a_link_to_who_forgot_the_password(boss, person, client_of):
+def test_administrator_can_issue_password_reset_link(boss, person, client_of):
     ada = person("ada")
     page = boss.post("/admin/auth/user/", {"action": "links", "_selected_action": [ada.pk]})
     link, = re.findall(r"http://testserver(/accounts/reset/[^<]+)", page.content.decode())
@@ -110,7 +110,7 @@ def test_an_administrator_gives_a_link_to_who_forgot_the_password(boss, person, 
     assert client.get("/accounts/").status_code == 200
 
 
-def test_staff_without_the_right_get_neither(person, client_of):
+def test_import_and_links_need_permission(person, client_of):
     client = client_of(person("helper", is_staff=True))
     assert client.get("/admin/auth/user/import/").status_code == client.post("/admin/auth/user/links/").status_code == 403
 
@@ -123,13 +123,13 @@ def test_the_preview_shows_conflicts_and_skipped_lines_and_imports_the_rest(boss
     assert list(User.objects.exclude(username="boss").values_list("username", "email")) == [("ada", "ada@example.org")]
 
 
-def test_an_existing_account_with_another_address_is_pointed_out(person):
+def test_existing_account_with_different_email_is_reported(person):
     person("Ünal", email="old@example.org")
     found = read(ContentFile("username,email\nünal,new@example.org".encode()))
     assert found[0].known == "Ünal" and "a different e-mail address: 2. The existing addresses were not changed." in found.notes[-1]
 
 
-def test_downloaded_links_guard_every_cell_and_import_again(boss):
+def test_links_csv_escapes_formulas_and_round_trips(boss):
     _page, done = sent(boss, b"username,email,first name,last name\n-1-1,=1+1@example.org,@ada,'=2\n")
     file = boss.post("/admin/auth/user/links/", {"people": done.context["kept"]}).content
     assert list(csv.reader(io.StringIO(file.decode("utf-8-sig"))))[1][:4] == ["'-1-1", "'=1+1@example.org", "'@ada", "'=2"]

@@ -1,4 +1,4 @@
-"""Class lists as learning platforms and spreadsheets write them: each is read exactly, or refused with the cause."""
+"""Class lists exported by learning platforms and spreadsheets: each is parsed exactly, or rejected with the reason."""
 
 import gzip
 

@@ -1,4 +1,4 @@
-"""Generated class lists read back exactly, and any bytes give a result or a refusal with work that is linear in their size."""
+"""Generated class lists round-trip exactly, and arbitrary bytes are parsed or rejected in linear time."""
 
 import csv
 import io
@@ -23,7 +23,7 @@ UNICODE = ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"]
 
 @st.composite
 def lists(draw):
-    """(file, the people in it)."""
+    """(file content, the users in it)."""
     chinese = draw(st.booleans())
     header = ("用户名", "电子邮件", "名", "姓") if chinese else draw(st.sampled_from(HEADERS))
     names = st.sampled_from(CHINESE if chinese else WESTERN)

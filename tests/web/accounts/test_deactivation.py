@@ -30,7 +30,7 @@ def test_an_idle_socket_is_closed(person, client_of, monkeypatch, remove):
     story(client_of(person("ada")), tell)
 
 
-def test_an_open_socket_cannot_act_and_a_new_one_is_a_visitor(person, client_of, run_of, settings, monkeypatch):
+def test_open_socket_cannot_act_and_new_socket_is_anonymous(person, client_of, run_of, settings, monkeypatch):
     monkeypatch.setattr(active_accounts, "INTERVAL_S", 10**6)
     settings.AUTHENTICATION_BACKENDS = [*settings.AUTHENTICATION_BACKENDS, BACKEND]
     ada, client = person("ada"), client_of()

@@ -1,4 +1,4 @@
-"""People come in through their organisation, each to one account, and nobody to that of another."""
+"""OpenID Connect sign-in: each user gets one account, and never another user's."""
 
 import time
 
@@ -31,7 +31,7 @@ def provider(settings):
 
 
 def callback(client, provider, **claims):
-    """Sign in at the provider; the site's response when the browser comes back."""
+    """Sign in at the provider and return the site's response to the callback."""
     provider.claims = ADA | claims
     asked = client.get("/accounts/organisation/?next=/runs/")
     assert asked.status_code == 302 and asked["Location"].startswith(f"{provider.url}/authorize?")
@@ -39,35 +39,35 @@ def callback(client, provider, **claims):
 
 
 def come(client, provider, **claims):
-    """Sign in at the provider; who the site then takes the person for."""
+    """Sign in at the provider and return the authenticated user, or None."""
     answer = callback(client, provider, **claims)
     user = User.objects.filter(pk=client.session.get("_auth_user_id")).first()
     assert answer["Location"] == ("/runs/" if user else "/accounts/login/")
     return user
 
 
-def test_the_first_visit_makes_an_account_and_the_next_ones_find_it(provider, client_of):
+def test_first_sign_in_creates_account_and_later_ones_reuse_it(provider, client_of):
     ada = come(client_of(), provider)
     assert (ada.username, ada.email, ada.get_full_name()) == ("ada", "ada@example.org", "Ada Lovelace") and not ada.has_usable_password()
     assert come(client_of(), provider, email="ada.king@example.org", preferred_username="aking") == ada
     assert come(client_of(), provider, sub="1816", email="other@example.org").username == "ada-2"
 
 
-def test_who_was_imported_with_the_class_keeps_that_account(provider, person, client_of):
+def test_imported_account_is_linked_by_email(provider, person, client_of):
     ada = person("s1815", email="Ada@Example.org")
     assert come(client_of(), provider) == ada
 
 
 @pytest.mark.parametrize(("about", "claims"), [
     ({"is_staff": True}, {}), ({}, {"email_verified": False}), ({}, {"email_verified": "false"})])
-def test_an_address_alone_opens_no_account_of_staff_and_none_that_is_not_verified(provider, person, client_of, about, claims):
+def test_account_is_not_linked_if_staff_or_email_unverified(provider, person, client_of, about, claims):
     ada = person("s1815", email="ada@example.org", **about)
     assert come(client_of(), provider, **claims) not in (None, ada)
 
 
 @pytest.mark.parametrize("lies", [
     {"aud": "another site"}, {"iss": "https://elsewhere.example"}, {"nonce": "old"}, {"exp": 1}, {"sub": "7"}])
-def test_what_the_provider_did_not_say_to_this_site_is_not_believed(provider, client_of, lies):
+def test_id_token_with_invalid_claims_is_rejected(provider, client_of, lies):
     provider.lies = lies
     assert come(client_of(), provider) is None and not User.objects.exists()
 
@@ -78,14 +78,14 @@ def test_a_locked_account_stays_locked(provider, client_of):
     assert come(client_of(), provider) is None
 
 
-def test_a_provider_that_is_away_is_told_in_a_sentence(provider, client_of):
+def test_unreachable_provider_shows_error_message(provider, client_of):
     provider.shutdown()
     provider.server_close()
     page = client_of().get("/accounts/organisation/", follow=True)
     assert "Sign-in through your organisation failed." in page.content.decode()
 
 
-def test_it_is_off_unless_configured(client_of, settings):
+def test_oidc_is_off_unless_configured(client_of, settings):
     assert client_of().get("/accounts/organisation/").status_code == 404
     assert "organisation" not in client_of().get("/accounts/login/").content.decode()
     settings.OIDC_ISSUER, settings.OIDC_NAME = "https://id.example", "Example University"
@@ -102,7 +102,7 @@ def test_deactivating_an_account_ends_its_session(provider, client_of):
 
 
 @pytest.mark.parametrize(("ahead_s", "admitted"), [(60, True), (3600, False)])
-def test_the_clock_of_the_provider_may_be_a_little_ahead(provider, client_of, ahead_s, admitted):
+def test_small_provider_clock_skew_is_tolerated(provider, client_of, ahead_s, admitted):
     provider.lies = dict.fromkeys(("iat", "nbf"), int(time.time()) + ahead_s)
     assert bool(come(client_of(), provider)) == admitted
 
@@ -113,7 +113,7 @@ BASIC, POST = "client_secret_basic", "client_secret_post"
 @pytest.mark.parametrize(("supported", "chosen", "used"), [
     (None, "", [BASIC]), ([POST, BASIC], "", [BASIC]), ([POST], "", [POST]), ([POST, BASIC], "", [BASIC, POST]), (None, "", [BASIC, POST]),
     ([POST, BASIC], POST, [POST])])
-def test_the_client_authenticates_as_it_is_registered(provider, client_of, settings, supported, chosen, used):
+def test_client_uses_registered_auth_method(provider, client_of, settings, supported, chosen, used):
     provider.supported, provider.registered, settings.OIDC_CLIENT_AUTH = supported, used[-1], chosen
     provider.secret = settings.OIDC_RP_CLIENT_SECRET = "a:b +%é"
     assert come(client_of(), provider) and provider.used == used
@@ -143,7 +143,7 @@ def test_a_duplicate_is_reported_and_repaired_by_deleting_either_account(provide
     ([], {}, "not in OIDC_ALLOWED_DOMAINS"), (["example.org"], {"email": "ada@notexample.org"}, "not in OIDC_ALLOWED_DOMAINS"),
     (["*.example.org"], {"email": "ada@notexample.org"}, "not in OIDC_ALLOWED_DOMAINS"),
     (["example.org"], {"email_verified": False}, "no verified address")])
-def test_somebody_who_is_not_admitted_is_told_so(provider, client_of, settings, caplog, allowed, claims, logged):
+def test_disallowed_user_gets_403_page(provider, client_of, settings, caplog, allowed, claims, logged):
     settings.OIDC_ALLOWED_DOMAINS = allowed
     page = callback(client_of(), provider, **claims)
     assert page.status_code == 403 and "administrator" in page.content.decode() and logged in caplog.text and not User.objects.exists()
@@ -158,12 +158,12 @@ def test_allowed_domains_get_accounts_and_existing_ones_need_no_domain(provider,
     assert come(client_of(), provider) == ada and come(client_of(), provider, sub="3", email="carol@example.com") == invited
 
 
-def test_a_deactivated_person_gets_no_second_account(provider, person, client_of):
+def test_deactivated_user_gets_no_second_account(provider, person, client_of):
     person("s1815", email="ada@example.org", is_active=False)
     assert callback(client_of(), provider).status_code == 403 and User.objects.count() == 1
 
 
-def test_the_settings_admit_nobody_new_by_default_and_a_check_says_so(settings, monkeypatch):
+def test_no_domain_is_allowed_by_default_and_system_check_warns(settings, monkeypatch):
     settings.OIDC_ISSUER = "https://id.example"
     assert "accounts.W001" in [message.id for message in checks.run_checks()]
     monkeypatch.setenv("OIDC_ALLOWED_DOMAINS", "Example.org, @example.net")
@@ -174,7 +174,7 @@ def test_the_settings_admit_nobody_new_by_default_and_a_check_says_so(settings, 
 
 
 @pytest.mark.parametrize("query", ["error=access_denied", "error=access_denied&state=unknown"])
-def test_a_link_to_the_callback_signs_nobody_out(provider, person, client_of, query):
+def test_callback_error_does_not_end_session(provider, person, client_of, query):
     client = client_of(person("ada"))
     client.get(f"/accounts/organisation/callback/?{query}")
     assert client.get("/accounts/").status_code == 200

@@ -1,4 +1,4 @@
-"""A password is changed by who knows it, and set anew with a link: by mail, or from an administrator."""
+"""Changing a password requires the old one. Resetting it requires a link, sent by e-mail or issued by an administrator."""
 
 import re
 
@@ -18,11 +18,11 @@ def mailing(settings):
 
 
 def signs_in(client, name, password) -> bool:
-    """Whether this password opens."""
+    """Whether sign-in with this password succeeds."""
     return client.post("/accounts/login/", {"username": name, "password": password}).status_code == 302
 
 
-def test_a_password_is_changed_by_who_knows_it(person, client_of):
+def test_password_change_needs_old_password(person, client_of):
     client = client_of(person("ada"))
     assert client.post("/accounts/password/", {"old_password": "wrong", **NEW}).status_code == 200
     assert client.post("/accounts/password/", {"old_password": "secret", **NEW})["Location"] == "/accounts/"
@@ -30,7 +30,7 @@ def test_a_password_is_changed_by_who_knows_it(person, client_of):
     assert signs_in(client_of(), "ada", NEW["new_password1"]) and not signs_in(client_of(), "ada", "secret")
 
 
-def test_a_link_by_mail_sets_a_new_one_once(mailing, person, client_of):
+def test_emailed_reset_link_is_single_use(mailing, person, client_of):
     person("ada", email="Ada@example.org")
     client = client_of()
     assert client.post("/accounts/forgotten/", {"email": "ada@example.org"}).status_code == 302
@@ -44,26 +44,26 @@ def test_a_link_by_mail_sets_a_new_one_once(mailing, person, client_of):
     assert "has already been used" in client_of().get(link, follow=True).content.decode()
 
 
-def test_nobody_learns_who_has_an_account(mailing, person, client_of):
+def test_reset_prevents_user_enumeration(mailing, person, client_of):
     person("ada", email="ada@example.org")
     pages = [client_of().post("/accounts/forgotten/", {"email": f"{name}@example.org"}, follow=True) for name in ("ada", "bob")]
     said = [[str(message) for message in page.context["messages"]] for page in pages]
     assert said[0] == said[1] and len(mail.outbox) == 1
 
 
-def test_a_mailbox_is_not_filled(mailing, settings, person, client_of):
+def test_reset_emails_are_throttled(mailing, settings, person, client_of):
     settings.DISTVIZ_THROTTLES = {"mail-visitor": (2, 3600)}
     person("ada", email="ada@example.org")
     assert [client_of().post("/accounts/forgotten/", {"email": "ada@example.org"}).status_code for _ in range(3)] == [302, 302, 429]
 
 
-def test_a_site_without_mail_says_whom_to_ask(client_of):
+def test_reset_without_smtp_refers_to_admin(client_of):
     assert "Contact the administrator" in client_of().get("/accounts/forgotten/").content.decode()
     client_of().post("/accounts/forgotten/", {"email": "ada@example.org"})
     assert not mail.outbox
 
 
-def test_the_mail_server_is_one_address():
+def test_email_url_is_parsed():
     found = server("smtp+tls://me:p%40ss@mail.example")
     assert (found["EMAIL_HOST"], found["EMAIL_PORT"], found["EMAIL_HOST_PASSWORD"]) == ("mail.example", 587, "p@ss")
     assert found["EMAIL_USE_TLS"] and not found["EMAIL_USE_SSL"]

@@ -1,4 +1,4 @@
-"""Scripts come in with a token: made and revoked on a page, shown once, stored as a digest, with a scope."""
+"""API tokens for scripts: created and revoked on a page, shown once, stored as a digest, and scoped."""
 
 import json
 import re
@@ -17,13 +17,13 @@ SHOWN = re.compile(r"distviz_\w{64}")
 
 @pytest.fixture(autouse=True)
 def deployed(settings):
-    """Where tokens are needed."""
+    """Deployed mode, where tokens are required."""
     settings.DISTVIZ_OPEN = False
 
 
 @pytest.fixture
 def ada(person, client_of):
-    """A member's browser; .user is the user."""
+    """A member's client; .user is the user."""
     user = person("ada")
     client = client_of(user)
     client.user = user
@@ -31,19 +31,19 @@ def ada(person, client_of):
 
 
 def made(client, scope="write", days=90, name="notebook"):
-    """A token, as the page shows it."""
+    """Create a token and return it as shown on the page."""
     page = client.post("/accounts/tokens/", {"name": name, "scope": scope, "days": days})
     assert page.status_code == 200 and page["Cache-Control"] == "no-store"
     return SHOWN.search(page.content.decode()).group()
 
 
 def run(client, token):
-    """The answer to a script without cookies that starts a run."""
+    """Start a run with a token and no cookies, and return the response."""
     return client.post("/api/runs/", json.dumps({"document": DOCUMENT}), content_type="application/json",
                        headers={"Authorization": f"Bearer {token}"})
 
 
-def test_a_script_makes_and_reads_what_is_its_users(ada, client_of):
+def test_token_creates_and_reads_runs_as_its_user(ada, client_of):
     script, token = client_of(csrf=True), made(ada)
     answer = run(script, token)
     assert answer.status_code == 201 and Run.objects.get().owner == ada.user
@@ -51,7 +51,7 @@ def test_a_script_makes_and_reads_what_is_its_users(ada, client_of):
     assert script.get(f"/api/runs/{answer.json()['id']}/").status_code == 404
 
 
-def test_a_token_that_may_read_changes_nothing(ada, client_of):
+def test_read_only_token_cannot_write(ada, client_of):
     token = made(ada, "read")
     refused = run(client_of(csrf=True), token)
     assert refused.status_code == 403 and "is read-only" in refused.json()["error"] and not Run.objects.exists()
@@ -65,7 +65,7 @@ def test_a_token_is_shown_once_and_stored_nowhere(ada):
 
 
 @pytest.mark.parametrize("ended", ["revoked", "expired", "left", "never was", "cut off"])
-def test_a_token_that_has_ended_is_refused_with_a_sentence(ada, client_of, ended):
+def test_invalid_token_is_rejected_with_a_message(ada, client_of, ended):
     token = made(ada)
     if ended == "revoked":
         ada.post(f"/accounts/tokens/{Token.objects.get().token_key}/revoke/")
@@ -79,11 +79,11 @@ def test_a_token_that_has_ended_is_refused_with_a_sentence(ada, client_of, ended
     assert refused.status_code == 401 and refused.json()["field"] == "Authorization" and "token" in refused.json()["error"]
 
 
-def test_nobody_revokes_the_token_of_another(ada, person, client_of):
+def test_cannot_revoke_another_users_token(ada, person, client_of):
     made(ada)
     client_of(person("bob")).post(f"/accounts/tokens/{Token.objects.get().token_key}/revoke/")
     assert Token.objects.count() == 1
 
 
-def test_the_account_is_for_who_is_signed_in(client_of):
+def test_account_page_requires_sign_in(client_of):
     assert client_of().get("/accounts/")["Location"] == "/accounts/login/?next=/accounts/"

@@ -1,4 +1,4 @@
-"""Runs of groups of consumers: a small log with times that are short enough for tests."""
+"""Helpers for consumer group runs: a small log with timeouts short enough for tests."""
 
 import json
 
@@ -17,7 +17,7 @@ def constant(ms):
 
 
 def config(consumers, partitions=6, rate=60, **more):
-    """`rate`: records a second in all partitions together. Members are missed after 6 s."""
+    """`rate`: records per second across all partitions. The session timeout is 6 s."""
     return {
         "topics": {"partitions": partitions, "replication_factor": 3, "min_insync_replicas": 2},
         "producers": {"between": constant(1000 / rate), "partitioner": "round_robin", "linger_ms": 100},
@@ -31,7 +31,7 @@ def built(options, seed=1, seconds=60):
 
 
 def go(run, until, *deeds):
-    """Run until then; deeds: (at, kind, target, params) in s, in order of time."""
+    """Advances the run to `until`, applying the (at, kind, target, params) actions, which must be in time order. Times are in s."""
     for at, kind, target, *params in deeds:
         run.advance(round(at * S))
         run.apply(Action(round(at * S), kind, target, params[0] if params else {}))
@@ -40,7 +40,7 @@ def go(run, until, *deeds):
 
 
 def measured(run):
-    """What the summary tells of groups, by key."""
+    """The summary's metrics, by key."""
     return {row["key"]: row["value"] for row in run.summary()["metrics"]}
 
 
@@ -49,13 +49,13 @@ def consumers(run):
 
 
 def group(run):
-    """How the group stands at its coordinator."""
+    """The group's state at its coordinator."""
     (found,) = [broker.groups["group-0"] for broker in run.cluster.of("broker") if broker.state == "up" and "group-0" in broker.groups]
     return found
 
 
 def place(run, partition):
-    """Up to where the group has committed, at its coordinator."""
+    """The group's committed offset for a partition, at its coordinator."""
     (found,) = [hosted.offsets["group-0"] for broker in run.cluster.of("broker") if broker.state == "up"
                 for hosted in broker.coordinators.values() if "group-0" in getattr(hosted, "offsets", {})]
     return found[partition].offset

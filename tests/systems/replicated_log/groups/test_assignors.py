@@ -1,4 +1,4 @@
-"""Who reads which partition: the numbers that follow from each assignor's rule, and what each of them promises for any group."""
+"""Partition assignors: the assignments that follow from each one's rule, and the properties that each guarantees for any group."""
 
 import random
 
@@ -25,7 +25,7 @@ STICKY = {"sticky": sticky, "uniform": uniform, "sticky_range": sticky_range}
 
 
 def group(count, topics, before=None, first=1):
-    """Members c1, c2, ... that all read all topics; each holds what it had `before`."""
+    """Members c1, c2, ... subscribed to all topics; each owns its partitions from `before`."""
     names = [f"c{number}" for number in range(first, count + first)]
     return {name: Subscription(tuple(topics), (before or {}).get(name, ())) for name in names}
 
@@ -39,7 +39,7 @@ def sizes(assignment):
     return [len(share) for share in assignment.values()]
 
 
-def test_range_cuts_each_topic_by_itself_so_the_first_member_gets_more_of_each():
+def test_range_assigns_per_topic_and_favours_first_members():
     assert short(range_(group(2, two := {"t0": 3, "t1": 3}), two)) == {"c1": "t00 t01 t10 t11", "c2": "t02 t12"}
     assert short(range_(group(3, {"a": 7}), {"a": 7})) == {"c1": "a0 a1 a2", "c2": "a3 a4", "c3": "a5 a6"}
     assert sizes(range_(group(3, three := {"a": 4, "b": 4, "d": 4}), three)) == [6, 3, 3]
@@ -47,7 +47,7 @@ def test_range_cuts_each_topic_by_itself_so_the_first_member_gets_more_of_each()
 
 
 @pytest.mark.parametrize("rule", [round_robin, sticky])
-def test_a_fresh_group_is_dealt_partitions_like_cards(rule):
+def test_initial_assignment_is_round_robin(rule):
     assert short(rule(group(2, two := {"t0": 3, "t1": 3}), two)) == {"c1": "t00 t02 t11", "c2": "t01 t10 t12"}
     assert short(rule(group(3, {"a": 7}), {"a": 7})) == {"c1": "a0 a3 a6", "c2": "a1 a4", "c3": "a2 a5"}
     assert sizes(rule(group(3, three := {"a": 4, "b": 4, "d": 4}), three)) == [4, 4, 4]
@@ -61,18 +61,18 @@ THREE, TWO = {"a": 4, "b": 4, "d": 4}, {"a": 6, "b": 6}
     (THREE, 3, range_, 9, None), (THREE, 3, round_robin, 9, None), (THREE, 3, sticky, 3, None),
     (TWO, 4, range_, 6, 6), (TWO, 4, round_robin, 8, 6), (TWO, 4, sticky, 2, 0), (TWO, 4, uniform, 2, 0),
 ])
-def test_how_many_partitions_a_change_takes_from_those_who_stay(topics, count, rule, joins, leaves):
+def test_partitions_revoked_on_membership_change(topics, count, rule, joins, leaves):
     before = rule(group(count, topics), topics)
     assert taken(before, rule(group(count + 1, topics, before), topics)) == joins
     if leaves is not None:
         assert taken(before, rule(group(count - 1, topics, before, first=2), topics)) == leaves
 
 
-# For any group
+# Properties of random groups
 
 
 def anybody(dice, alike=False):
-    """Topics and members drawn at random; they read all topics alike, or each some."""
+    """Random members and topics. Members subscribe to all topics if `alike`, otherwise each to a random subset."""
     topics = {f"t{number}": dice.randint(1, 9) for number in range(dice.randint(1, 4))}
     names = [f"c{number}" for number in range(dice.randint(1, 7))]
     share = 1 if alike else 0.7
@@ -84,7 +84,7 @@ def holding(members, before, generation=1):
 
 
 @pytest.mark.parametrize("name", EVERY)
-def test_each_partition_that_somebody_reads_has_one_owner_who_reads_it(name):
+def test_each_subscribed_partition_is_assigned_to_one_subscriber(name):
     dice = random.Random(name)
     for _ in range(300):
         members, topics = anybody(dice)
@@ -98,7 +98,7 @@ def test_each_partition_that_somebody_reads_has_one_owner_who_reads_it(name):
 
 
 @pytest.mark.parametrize("name", EVEN)
-def test_shares_differ_by_at_most_one_where_all_read_the_same(name):
+def test_assignment_is_balanced_for_identical_subscriptions(name):
     dice = random.Random(name)
     for _ in range(300):
         members, topics = anybody(dice, alike=True)
@@ -110,7 +110,7 @@ def test_shares_differ_by_at_most_one_where_all_read_the_same(name):
 
 
 @pytest.mark.parametrize("name", STICKY)
-def test_nothing_moves_while_nothing_changes(name):
+def test_unchanged_group_keeps_assignment(name):
     dice = random.Random(name)
     for _ in range(300):
         members, topics = anybody(dice)
@@ -121,8 +121,10 @@ def test_nothing_moves_while_nothing_changes(name):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("rule", [sticky, uniform])
-def test_no_even_assignment_takes_fewer_partitions_from_those_who_stay(rule):
-    """Whoever holds more than an even share must give up the rest; as many as there are larger shares keep one more."""
+def test_sticky_assignment_minimizes_revocations(rule):
+    """Lower bound: a member with more than an even share must revoke the surplus, except that one member per larger share keeps one extra
+    partition.
+    """
     dice = random.Random(7)
     for _ in range(500):
         members, topics = anybody(dice, alike=True)
@@ -135,7 +137,7 @@ def test_no_even_assignment_takes_fewer_partitions_from_those_who_stay(rule):
         assert taken(before, rule(holding(now, before), topics)) == fewest
 
 
-def test_members_that_read_different_topics_get_shares_as_even_as_their_topics_allow():
+def test_different_subscriptions_are_balanced_as_far_as_possible():
     topics = {"a": 2, "b": 4}
     members = {"c1": Subscription(("a",)), "c2": Subscription(("a", "b")), "c3": Subscription(("b",), tuple(partitions_of("b", 4)))}
     assert sizes(sticky(members, topics)) == [2, 2, 2]
@@ -143,7 +145,7 @@ def test_members_that_read_different_topics_get_shares_as_even_as_their_topics_a
     assert sizes(sticky(members, topics)) == [2, 2, 2], "c3 passes one of b to c2, which passes one of a on to c1"
 
 
-def test_the_cooperative_assignor_gives_nobody_what_somebody_else_still_holds():
+def test_cooperative_assignor_revokes_before_reassigning():
     topics = {"a": 6}
     before = sticky(group(2, topics), topics)
     first = cooperative_sticky(group(3, topics, before), topics)
@@ -153,7 +155,7 @@ def test_the_cooperative_assignor_gives_nobody_what_somebody_else_still_holds():
     assert taken(first, second) == 0
 
 
-def test_who_missed_a_generation_can_claim_nothing():
+def test_stale_generation_claims_are_ignored():
     topics = {"a": 2}
     late = {"c1": Subscription(("a",), ("a-0", "a-1"), generation=3), "c2": Subscription(("a",), ("a-1",), generation=4)}
     assert assignors.kept(late, topics) == {"c1": [], "c2": ["a-1"]}

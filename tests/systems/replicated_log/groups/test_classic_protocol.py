@@ -1,4 +1,4 @@
-"""The classic protocol at its coordinator: who waits for whom, and for how long."""
+"""The classic rebalance protocol at the group coordinator: barriers and timeouts."""
 
 from simulator.engine.clock import S
 from simulator.systems.replicated_log.groups import classic_protocol as classic
@@ -12,7 +12,7 @@ ASSIGNMENT = (("a", ("t-0",)), ("b", ("t-1",)), ("c", ("t-2",)))
 
 
 class Talk:
-    """A coordinator that is asked things; `heard` has what members were answered since they last looked."""
+    """Sends requests to a coordinator. `heard` holds each member's unread responses."""
 
     def __init__(self):
         self.group, self.number, self.heard = ClassicGroup(), 0, {}
@@ -39,7 +39,7 @@ class Talk:
         return self.heard[member].pop().error
 
     def wait(self, until):
-        """Whatever is due by then happens at its time; the times in s."""
+        """Fires each timeout that is due by `until` at its due time, and returns those times in s."""
         times = []
         while (due := classic.due_ns(self.group)) is not None and due <= until * S:
             self.take(classic.expired(self.group, due, SETTINGS))
@@ -51,7 +51,7 @@ class Talk:
 
 
 def stable(*members):
-    """A group in which all have their partitions, at 10 s."""
+    """A stable group in which all members have their assignments, at 10 s."""
     talk = Talk()
     for member in members:
         talk.join(member, 0)
@@ -63,7 +63,7 @@ def stable(*members):
     return talk
 
 
-def test_a_new_group_waits_3_s_before_its_first_member_is_answered():
+def test_initial_rebalance_delay_is_3_s():
     talk = Talk()
     talk.join("a", 0)
     assert talk.group.phase == PREPARING
@@ -74,7 +74,7 @@ def test_a_new_group_waits_3_s_before_its_first_member_is_answered():
     assert [member for member, _subscription in answer.members] == ["a"]
 
 
-def test_it_waits_3_s_more_for_as_long_as_others_keep_coming():
+def test_initial_rebalance_delay_extends_while_members_join():
     talk = Talk()
     talk.join("a", 0)
     talk.join("b", 1)
@@ -85,7 +85,7 @@ def test_it_waits_3_s_more_for_as_long_as_others_keep_coming():
     assert len(to_leader.members) == 3 and to_other.members == (), "only the leader has to know who wants what"
 
 
-def test_the_first_wait_ends_at_the_poll_limit():
+def test_initial_delay_is_capped_by_poll_limit():
     talk, times = Talk(), []
     for second in range(10):
         times += talk.wait(second)
@@ -93,7 +93,7 @@ def test_the_first_wait_ends_at_the_poll_limit():
     assert times + talk.wait(11) == [3, 6, 9, 10]
 
 
-def test_all_get_their_partitions_when_the_leader_has_said_who_gets_which():
+def test_members_get_assignments_after_leader_syncs():
     talk = Talk()
     for member in "abc":
         talk.join(member, 0)
@@ -107,7 +107,7 @@ def test_all_get_their_partitions_when_the_leader_has_said_who_gets_which():
     assert talk.responses("c")[0].partitions == ("t-2",)
 
 
-def test_a_member_that_comes_later_makes_all_others_join_again_and_is_answered_when_they_have():
+def test_new_member_triggers_rebalance_and_waits_for_all_to_rejoin():
     talk = stable("a", "b")
     talk.join("c", 12)
     assert talk.group.phase == PREPARING and not talk.heard
@@ -118,7 +118,7 @@ def test_a_member_that_comes_later_makes_all_others_join_again_and_is_answered_w
     assert {answer.generation for member in "abc" for answer in talk.responses(member)} == {2}
 
 
-def test_the_group_waits_for_a_member_that_is_alive_up_to_the_longest_poll_limit():
+def test_rebalance_waits_for_live_member_up_to_max_poll_interval():
     talk = stable("a", "b")
     talk.join("c", 12)
     talk.join("a", 13, generation=1)
@@ -131,19 +131,19 @@ def test_the_group_waits_for_a_member_that_is_alive_up_to_the_longest_poll_limit
     assert talk.beat("b", 320) == api.UNKNOWN_MEMBER_ID
 
 
-def test_a_silent_member_is_missed_after_its_session_even_if_others_wait_for_it():
+def test_silent_member_session_expires_even_during_rebalance():
     talk = stable("a", "b")
     talk.beat("a", 50)
     assert talk.wait(56) == [10 + 45]
     assert talk.group.phase == PREPARING and list(talk.group.members) == ["a"]
     talk = stable("a", "b")
-    talk.join("b2", 12)  # b has crashed and comes back under another name
+    talk.join("b2", 12)  # b has crashed and rejoins with a new member ID
     talk.join("a", 13, generation=1)
     assert talk.wait(54) == [] and talk.wait(55) == [55]
     assert talk.responses("b2")[0].generation == 2
 
 
-def test_who_leaves_is_not_waited_for():
+def test_rebalance_skips_departed_member():
     talk = stable("a", "b")
     talk.take(classic.leave(talk.group, api.LeaveGroup("g", "b"), 20 * S))
     assert talk.beat("a", 21) == api.REBALANCE_IN_PROGRESS
@@ -161,7 +161,7 @@ def test_members_of_an_old_generation_are_refused():
     assert talk.responses("z")[0].error == api.UNKNOWN_MEMBER_ID and talk.group.phase == STABLE
 
 
-def test_a_question_that_comes_late_or_twice_changes_nothing():
+def test_late_or_duplicate_join_changes_nothing():
     talk = stable("a", "b")
     late = api.JoinGroup("g", "b", 1, Subscription(("t",)), 45 * S, 300 * S)
     assert classic.join(talk.group, late, "b", 11 * S, SETTINGS).group == talk.group
@@ -183,7 +183,7 @@ def test_a_leader_that_dies_before_it_assigned_anything_is_replaced():
     assert talk.responses("b")[0].leader == "b"
 
 
-def test_a_new_coordinator_gives_everybody_a_whole_session():
+def test_coordinator_failover_resets_session_timeouts():
     talk = stable("a", "b")
     talk.group = classic.loaded(talk.group, 100 * S)
     assert classic.due_ns(talk.group) == 145 * S

@@ -1,4 +1,4 @@
-"""The new protocol at its coordinator: who gives up what before who gets it."""
+"""The new consumer protocol at the group coordinator: partitions are revoked before they are reassigned."""
 
 import random
 
@@ -14,13 +14,13 @@ SETTINGS = Settings(first_wait_ns=3 * S, session_ns=45 * S, assignor="uniform")
 
 
 class Member:
-    """A member as far as its coordinator can tell: what it holds, and what it was told to hold."""
+    """A member as its coordinator sees it: its owned and its assigned partitions."""
 
     def __init__(self, talk, name):
         self.talk, self.name, self.epoch, self.owned, self.wanted = talk, name, api.JOINING, (), ()
 
     def beat(self, at=0.0, lost=False, epoch=None):
-        """A heartbeat; its answer, which may be lost on the way."""
+        """Sends a heartbeat and handles the response, unless it is `lost`."""
         self.talk.number += 1
         epoch = self.epoch if epoch is None else epoch
         message = api.ConsumerGroupHeartbeat("g", self.name, self.talk.number, epoch, ("t",), self.owned, 300 * S)
@@ -37,7 +37,7 @@ class Member:
         return answer.error
 
     def poll(self):
-        """Between two batches it gives up what it should."""
+        """Releases revoked partitions between two batches."""
         self.owned = self.wanted
 
 
@@ -62,14 +62,14 @@ class Talk:
         return self.members.setdefault(name, Member(self, name))
 
 
-def test_the_first_member_gets_everything_at_once():
+def test_first_member_gets_all_partitions_at_once():
     talk = Talk("a")
     assert talk.group.phase == EMPTY
     assert talk.members["a"].beat() == ""
     assert len(talk.members["a"].owned) == 6 and talk.group.phase == STABLE
 
 
-def test_a_partition_waits_until_its_old_owner_has_confirmed_that_it_gave_it_up():
+def test_partition_is_reassigned_only_after_revocation_is_acknowledged():
     talk = Talk("ab")
     talk.settle()
     a, b, c = talk.members["a"], talk.members["b"], talk.join("c")
@@ -92,7 +92,7 @@ def test_a_partition_waits_until_its_old_owner_has_confirmed_that_it_gave_it_up(
     assert [len(member.owned) for member in (a, b, c)] == [2, 2, 2] and talk.group.phase == STABLE
 
 
-def test_others_keep_what_they_have_while_one_joins():
+def test_join_does_not_reshuffle_existing_members():
     talk = Talk("abc")
     talk.settle()
     before = {name: member.owned for name, member in talk.members.items()}
@@ -102,7 +102,7 @@ def test_others_keep_what_they_have_while_one_joins():
                for name, member in talk.members.items() if name in before)
 
 
-def test_who_leaves_or_is_silent_for_45_s_loses_all_to_the_others():
+def test_member_is_removed_on_leave_or_45_s_session_timeout():
     talk = Talk("abc")
     talk.settle()
     talk.members.pop("c").beat(epoch=api.LEAVING)
@@ -116,7 +116,7 @@ def test_who_leaves_or_is_silent_for_45_s_loses_all_to_the_others():
     assert talk.members["b"].beat(56) == api.UNKNOWN_MEMBER_ID and talk.members["b"].owned == ()
 
 
-def test_who_does_not_give_up_within_its_poll_limit_is_out():
+def test_member_is_removed_if_revocation_times_out():
     talk = Talk("a")
     talk.settle()
     talk.join("b").beat(10)
@@ -131,7 +131,7 @@ def test_who_does_not_give_up_within_its_poll_limit_is_out():
     assert len(talk.members["b"].owned) == 6
 
 
-def test_a_topic_that_grows_is_shared_anew():
+def test_new_partitions_trigger_rebalance():
     talk = Talk("ab", partitions=4)
     talk.settle()
     talk.topics = {"t": 6}
@@ -139,7 +139,7 @@ def test_a_topic_that_grows_is_shared_anew():
     assert [len(member.owned) for member in talk.members.values()] == [3, 3]
 
 
-def test_a_member_from_the_future_or_with_foreign_partitions_is_fenced():
+def test_member_with_future_epoch_or_unowned_partitions_is_fenced():
     talk = Talk("ab")
     talk.settle()
     a = talk.members["a"]
@@ -150,13 +150,15 @@ def test_a_member_from_the_future_or_with_foreign_partitions_is_fenced():
 
 
 def owned_twice(talk):
-    """Partitions that two members hold whom the coordinator knows."""
+    """Whether any partition is owned by two members that the coordinator knows."""
     held = [partition for name, member in talk.members.items() if name in talk.group.members for partition in member.owned]
     return len(held) != len(set(held))
 
 
 def wander(seed, too_early=lambda: False):
-    """Members come, go, crash, poll and lose answers at random. Whether a partition ever had two owners, and whether all ends well."""
+    """Members join, leave, crash, poll and lose responses at random. Asserts that the group converges, and returns whether a partition
+    ever had two owners.
+    """
     dice, talk = random.Random(seed), Talk("abc", partitions=random.Random(seed).randint(1, 9))
     talk.too_early, twice, at = too_early, False, 0.0
     for _ in range(150):
@@ -188,17 +190,17 @@ def wander(seed, too_early=lambda: False):
 
 
 @pytest.mark.proof
-def test_a_partition_never_has_two_owners_whatever_members_do():
+def test_partition_never_has_two_owners_under_random_churn():
     assert not any(wander(seed) for seed in range(60))
 
 
 @pytest.mark.proof
-def test_without_the_confirmation_a_partition_has_two_owners():
+def test_skipping_revocation_ack_gives_partition_two_owners():
     assert sum(wander(seed, too_early=lambda: True) for seed in range(20)) > 10
 
 
 @pytest.mark.parametrize("count", [2, 5, 9])
-def test_a_new_coordinator_goes_on_where_the_old_one_was(count):
+def test_coordinator_failover_keeps_assignments(count):
     talk = Talk("abcdefghi"[:count])
     talk.settle()
     before = {name: member.owned for name, member in talk.members.items()}

@@ -1,4 +1,4 @@
-"""Seeds with a nemesis: a group of consumers keeps its promises and comes to rest."""
+"""Under a nemesis, a consumer group's invariants hold and the group stabilizes."""
 
 import pytest
 
@@ -24,11 +24,11 @@ EXPOSING = {
 @pytest.mark.parametrize("tried", seeds(2, 170, pieces=10))
 @pytest.mark.parametrize("rough", ROUGH)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_no_partition_has_two_readers_no_record_is_passed_over_and_the_group_comes_to_rest(protocol, rough, tried):
+def test_group_invariants_hold_under_faults_and_group_stabilizes(protocol, rough, tried):
     for seed in tried:
-        run = go(built(config(PROTOCOLS[protocol] | BUSY, **ROUGH[rough]), seed, 64), 34)  # the faults end at 24 s, sessions 6 s later
+        run = go(built(config(PROTOCOLS[protocol] | BUSY, **ROUGH[rough]), seed, 64), 34)  # faults end at 24 s, sessions expire 6 s later
         for until_s in (48, 64):
-            if not _at_rest(run):  # a crash at a point that is seldom reached may come late
+            if not _at_rest(run):  # a crash at a rarely reached crash point may occur late
                 go(run, until_s)
         summary = run.summary()
         figures = {row["key"]: row["value"] for row in summary["metrics"]}
@@ -39,7 +39,7 @@ def test_no_partition_has_two_readers_no_record_is_passed_over_and_the_group_com
 
 
 def _at_rest(run):
-    """Whether one coordinator has the group stable, and each partition has one owner."""
+    """Whether exactly one coordinator has the group, in the Stable state, and each partition has one owner."""
     groups = [broker.groups["group-0"] for broker in run.cluster.of("broker") if broker.state == "up" and "group-0" in broker.groups]
     owned = sorted(partition for consumer in consumers(run) for partition in consumer.owned)
     return [group.phase for group in groups] == ["Stable"] and owned == [f"t0-{number}" for number in range(6)]

@@ -1,4 +1,4 @@
-"""Groups of consumers in a whole cluster: the numbers that follow from the rules."""
+"""Consumer groups in a full cluster: metrics that follow from the rules."""
 
 import pytest
 
@@ -22,10 +22,9 @@ every_protocol = pytest.mark.parametrize("protocol", PROTOCOLS)
 
 @pytest.mark.proof
 @pytest.mark.parametrize(("partitions", "rate", "count", "capacity"), [(6, 600, 3, 400), (4, 400, 2, 500)])
-def test_a_backlog_grows_until_a_dead_consumer_is_missed_and_is_worked_off_by_the_others(partitions, rate, count, capacity):
-    """Its share of the records piles up for a whole session; then what the others can do beyond what comes in works it off.
-
-    Polls are short, for polled records count as lag until their poll ends.
+def test_lag_grows_until_session_timeout_and_drains_after_rebalance(partitions, rate, count, capacity):
+    """The dead consumer's share of records accumulates for one session timeout, and the others' spare capacity then drains it. Polls are
+    short because polled records count as lag until their poll ends.
     """
     run = built(config(NEW | {"count": count, "work": constant(1000 / capacity), "records_a_poll": 30}, partitions, rate))
     go(run, 40, (12.05, "crash", "consumer-0"))
@@ -43,7 +42,7 @@ def test_a_group_without_members_is_neither_stable_nor_rebalancing(protocol):
 
 
 @pytest.mark.proof
-def test_who_can_do_less_than_comes_in_never_catches_up():
+def test_overloaded_group_never_catches_up():
     run = built(config(NEW | {"work": constant(1000 / 250)}, rate=600))
     go(run, 40, (12, "crash", "consumer-0"))
     found = measured(run)
@@ -51,8 +50,8 @@ def test_who_can_do_less_than_comes_in_never_catches_up():
 
 
 @pytest.mark.proof
-def test_what_counts_is_the_consumer_that_gets_most_and_not_what_all_can_do_together():
-    """Four partitions of 200 records a second among three consumers of 300: one of them has two partitions."""
+def test_lag_depends_on_busiest_consumer_not_total_capacity():
+    """Four partitions of 200 records/s across three consumers of 300 records/s each: one consumer has two partitions."""
     run = built(config(NEW | {"count": 4, "work": constant(1000 / 300)}, partitions=4, rate=800))
     found = measured(go(run, 40, (12.05, "crash", "consumer-0")))
     assert found["lag"] > 2500 and found["lag_gone_in"] is None
@@ -60,8 +59,8 @@ def test_what_counts_is_the_consumer_that_gets_most_and_not_what_all_can_do_toge
 
 @pytest.mark.proof
 @pytest.mark.parametrize("protocol", ["classic", "new"])
-def test_a_slow_handler_is_out_of_its_group_and_gets_the_same_records_again(protocol):
-    """500 records a poll of 0.7 s each exceed 300 s: no progress, for ever."""
+def test_slow_consumer_is_evicted_and_reprocesses_records(protocol):
+    """500 records per poll at 0.7 s each exceed 300 s, so the consumer never makes progress."""
     own = PROTOCOLS[protocol] | {"count": 1, "work": constant(700)}
     run = built(config(own, partitions=1, producers={"between": None}), seconds=2000)
     go(run, 1100, (0.1, "send", "producer-0", {"records": 1000, "partition": "t0-0"}))
@@ -74,7 +73,7 @@ def test_a_slow_handler_is_out_of_its_group_and_gets_the_same_records_again(prot
     assert "too_slow_to_stay" in run.summary()["reached"]
 
 
-def test_with_fewer_records_a_poll_the_same_handler_makes_progress():
+def test_slow_consumer_progresses_with_lower_max_poll_records():
     own = CLASSIC | {"count": 1, "work": constant(700), "records_a_poll": 100}
     run = built(config(own, partitions=1, producers={"between": None}), seconds=900)
     go(run, 800, (0.1, "send", "producer-0", {"records": 1000, "partition": "t0-0"}))
@@ -82,8 +81,8 @@ def test_with_fewer_records_a_poll_the_same_handler_makes_progress():
 
 
 @pytest.mark.proof
-def test_all_stop_for_a_new_member_by_the_eager_protocol_and_nobody_by_the_others():
-    """Polls of 2 s that are not in step: whoever has given up its partitions waits for those that still work."""
+def test_only_eager_rebalance_stops_the_world():
+    """Polls take 2 s and are not synchronized, so members that have revoked their partitions wait for those still processing."""
     found = {}
     for name, protocol in PROTOCOLS.items():
         law = {"law": "pareto_or_exponential", "share": 1.0, "minimum_ms": 6.0, "shape": 1.3}
@@ -96,7 +95,7 @@ def test_all_stop_for_a_new_member_by_the_eager_protocol_and_nobody_by_the_other
 
 @pytest.mark.proof
 @every_protocol
-def test_offsets_and_members_survive_the_coordinator(protocol):
+def test_offsets_and_members_survive_coordinator_crash(protocol):
     run = go(built(config(PROTOCOLS[protocol])), 12)
     (coordinator,) = [broker.id for broker in run.cluster.of("broker") if broker.groups]
     before, generation, committed = [consumer.owned for consumer in consumers(run)], group(run).generation, place(run, "t0-1")
@@ -107,7 +106,7 @@ def test_offsets_and_members_survive_the_coordinator(protocol):
 
 @pytest.mark.proof
 @every_protocol
-def test_a_consumer_that_leaves_or_comes_back_changes_only_who_reads(protocol):
+def test_consumer_restart_changes_only_the_assignment(protocol):
     run = go(built(config(PROTOCOLS[protocol])), 30, (10, "crash", "consumer-1"), (12, "restart", "consumer-1"))
     owned = [partition for consumer in consumers(run) for partition in consumer.owned]
     assert sorted(owned) == [f"t0-{number}" for number in range(6)]
@@ -115,7 +114,7 @@ def test_a_consumer_that_leaves_or_comes_back_changes_only_who_reads(protocol):
 
 
 @pytest.mark.proof
-def test_committed_before_the_work_records_are_lost_in_a_crash_and_after_it_done_twice():
+def test_crash_skips_records_only_if_committed_before_processing():
     found = {}
     for order in ("before", "after"):
         run, at = go(built(config(COOPERATIVE | {"commit": order, "work": constant(30)}, rate=60)), 10), 10
@@ -127,7 +126,7 @@ def test_committed_before_the_work_records_are_lost_in_a_crash_and_after_it_done
 
 
 @pytest.mark.proof
-def test_two_groups_read_everything_each():
+def test_each_group_reads_all_records():
     run = go(built(config(CLASSIC | {"count": 4, "groups": 2, "work": constant(0.1)}, rate=60)), 20)
     read = [sum(consumer.read for consumer in consumers(run) if consumer.group == name) for name in ("group-0", "group-1")]
     assert min(read) >= 60 * 20 - 60 and abs(read[0] - read[1]) < 30
