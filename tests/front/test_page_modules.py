@@ -80,6 +80,18 @@ def test_stage_loads_no_other_system_and_stays_in_budget(key):
     assert sum(file.stat().st_size for file in files) <= 1000 * STAGE_KILOBYTES
 
 
+@pytest.mark.parametrize("key", [key for key in SYSTEMS if key != "load_balancer"])
+def test_actor_stage_loads_no_load_balancer_state(key):
+    """These modules are outside the load balancer's folder only because the player on the home page uses them too."""
+    state = {OWN / "trace" / f"{name}.js" for name in ("balancers", "frame", "servers", "tally")}
+    assert all(file.is_file() for file in state)
+    assert not state & set(stage_files(key, dynamic=True))
+
+
+def test_traffic_modules_are_in_the_load_balancer_folder():
+    assert {system_of(file, OWN) for file in modules(OWN) if file.stem.endswith("_traffic")} == {"load_balancer"}
+
+
 def test_no_shared_module_imports_from_a_system():
     """The only exception: main.js starts the traffic kernel's stage, which is the load balancer's."""
     shared = [file for file in modules(OWN) if system_of(file, OWN) is None]

@@ -26,7 +26,7 @@ function commonLabels() {
     decision: t("decision"), doing: t("activity"), done: t("done"), dropped: t("dropped"), ended: t("ended"), entries: t("entries"),
     epoch: t("epoch"), failed: t("failed"), fetch: t("fetch"), floor: t("floor"), follower: t("follower"), following: t("follower"),
     found: t("found"), given: t("handed out"), group: t("group"), heard: t("heard from"), holders: t("holders"), home: t("home"), idle: t("idle"),
-    index: t("index"), key: t("key"), lacking: t("missing"), last_index: t("last index"), last_term: t("last term"), leader: t("leader"),
+    index: t("index"), key: t("key"), lacking: t("missing"), last_index: t("last index"), leader: t("leader"),
     leading: t("leading"), leads: t("leader of"), learned: t("learned"), leaving: t("leaving"), lives: t("incarnation"), locks: t("locks"),
     log: t("log"), logs: t("logs"), lost: t("lost"), map: t("map"), master: t("master"), members: t("members"), number: t("number"),
     operation: t("operation"), out: t("removed"), outcome: t("outcome"), own: t("own"), owned: t("owned"), pace: t("time factor"), parts: t("output parts"),

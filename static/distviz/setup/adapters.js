@@ -5,11 +5,10 @@
 //   cast(config, nodes): the nodes for the thumbnail, [{id, role}]; null if it is drawn from the options
 //   Load: a component, {config, recordings}, that shows the offered load before the run
 
-import { byKernel } from "../lib/kernel.js";
+import { byKernel, systemPart } from "../lib/kernel.js";
 import * as actors from "./adapter_actors.js";
-import * as traffic from "./adapter_traffic.js";
 
-/** The adapter for a SYSTEM. */
+/** The adapter for a SYSTEM. That of the traffic kernel is systems/load_balancer/editor.js, which only that system's forms load. */
 export function formOf(system) {
-  return byKernel(system, { actors, traffic });
+  return byKernel(system, { actors, traffic: systemPart(system.key, "editor") });
 }

@@ -2,8 +2,6 @@
 
 import { fill, t } from "../lib/text.js";
 import { moment, number } from "../lib/format.js";
-import { balancersAt } from "../trace/balancers.js";
-import { serversAt } from "../trace/servers.js";
 
 /** The role that decides which Actions a node of a load balancer takes: "" for clients and all balancers, the whole system. */
 export function roleOf(node) {
@@ -14,7 +12,7 @@ export function roleOf(node) {
 /** The server or balancer `id` as every lane has it at the cursor; null where a lane has none. */
 export function nodesOf(desk, id) {
   const t_ns = desk.cursor.peek();
-  const at = roleOf(id) === "balancer" ? balancersAt : serversAt;
+  const at = roleOf(id) === "balancer" ? desk.kernel.balancersAt : desk.kernel.serversAt;
   return desk.lanes.peek().map(({ store }) => {
     const segment = store.segment(store.shownAt(t_ns));
     return segment ? at(segment, t_ns).find((node) => node.id === id) ?? null : null;

@@ -5,8 +5,10 @@ import { t } from "../../lib/text.js";
 import { condition } from "./marks/server.js";
 import { frontTip } from "./pictures/front_tier.js";
 import { Picture } from "./pictures/tiers.js";
+import { balancersAt } from "../../trace/balancers.js";
 import { density, events, faultBands } from "../../trace/events.js";
 import { frame } from "../../trace/frame.js";
+import { serversAt } from "../../trace/servers.js";
 import { Series } from "../../trace/series.js";
 import { deedWords, nodesOf, roleOf, stateWord } from "../../stage/actions.js";
 import { Body } from "./inspector/content_traffic.js";
@@ -26,6 +28,8 @@ export const traffic = {
   Picture,
   headline: () => [],
   frame,
+  serversAt,
+  balancersAt,
   Body,
   Told,
   newSeries: (store) => new Series(store),

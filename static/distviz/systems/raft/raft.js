@@ -26,6 +26,6 @@ export function adapt() {
 }
 
 export const fieldLabels = () => ({
-  last_applied: t("last applied"), match_index: t("match index"), members_index: t("members index"), next_index: t("next index"),
-  pre_votes: t("pre-votes"),
+  last_applied: t("last applied"), last_term: t("last term"), match_index: t("match index"), members_index: t("members index"),
+  next_index: t("next index"), pre_votes: t("pre-votes"),
 });

@@ -1,9 +1,9 @@
-// Setup form adapter for the traffic kernel: options and actions. See adapters.js.
+// Setup form adapter for the traffic kernel: options and actions. See setup/adapters.js.
 
-import { unwrap } from "../lib/schema.js";
-import { t } from "../lib/text.js";
+import { unwrap } from "../../lib/schema.js";
+import { t } from "../../lib/text.js";
 
-export { Load } from "./offered_load.js";
+export { Load } from "../../setup/offered_load.js";
 
 /** The basic options, including request classes if the scenario has any; then the rarely changed ones: groups that are not unions, and
  *  optional lists. */
