@@ -70,7 +70,7 @@ def test_architecture_is_drawn_from_an_empty_canvas(sheet):
     expect(page.get_by_text("The clients have nothing to call")).to_be_visible()
     for title in ("Load balancer", "Service", "Service", "Cache"):
         page.get_by_role("button", name=f"Add: {title}", exact=True).click()
-    page.get_by_role("button", name="Add: Database", exact=True).drag_to(page.locator(".drawing-sheet"))
+    page.get_by_role("button", name="Add: Database", exact=True).drag_to(page.locator(".diagram-canvas"))
     expect(page.get_by_text("“balancer” has no target yet")).to_be_visible()
     for source, target in pairwise(("clients", "balancer", "service", "service_2", "cache", "store")):
         drag(page, source, target)

@@ -8,7 +8,7 @@ LOAD = """async () => {
   const told = { t_ns: 10e9, said_ms: 5000, playing: true, speed: 2, stretches: [] };
   const heard = (changed = {}, age_ms = 0, now_ms = 905000) => {
     const clock = new LeaderClock(60e9);
-    clock.hear({ ...told, ...changed }, age_ms, now_ms);
+    clock.receive({ ...told, ...changed }, age_ms, now_ms);
     return clock;
   };
   Object.assign(window, { LeaderClock, Clock, catchUpRate, told, heard });
@@ -44,8 +44,8 @@ def test_clock_offset_is_estimated_from_fastest_message(clocks):
     told = clocks("""() => {
       const clock = heard({}, 0, 905400);
       const before = clock.at(907000);
-      clock.hear({ ...told, said_ms: 6000, t_ns: 12e9 }, 0, 906020);
-      clock.hear({ ...told, said_ms: 7000, t_ns: 14e9 }, 0, 907900);
+      clock.receive({ ...told, said_ms: 6000, t_ns: 12e9 }, 0, 906020);
+      clock.receive({ ...told, said_ms: 7000, t_ns: 14e9 }, 0, 907900);
       return [before, clock.at(908000)].map((t_ns) => t_ns / 1e9);
     }""")
     assert told == pytest.approx([13.2, 15.96])
@@ -54,7 +54,7 @@ def test_clock_offset_is_estimated_from_fastest_message(clocks):
 def test_new_leader_machine_resets_clock_offset(clocks):
     assert clocks("""() => {
       const clock = heard();
-      clock.hear({ ...told, said_ms: 800000 }, 0, 906000);
+      clock.receive({ ...told, said_ms: 800000 }, 0, 906000);
       return clock.at(907000) / 1e9;
     }""") == 12
 

@@ -3,7 +3,7 @@
 import { number, percent } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { Act } from "./buttons.js";
+import { ActionsButton } from "./buttons.js";
 import { LaneTable } from "./lane_table.js";
 import { MessageList } from "./message_list.js";
 
@@ -12,7 +12,7 @@ export function Link({ desk, link }) {
   const frames = desk.frames();
   const [a, b] = link.split("->");
   const rows = [[a, b], [b, a]].map(([src, dst]) => ({ name: `${src} → ${dst}`, values: frames.map((frame) => frame && wayWords(frame, src, dst)) }));
-  return html`<${Act} desk=${desk} target=${{ link }} row />
+  return html`<${ActionsButton} desk=${desk} target=${{ link }} row />
     <${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Link between {a} and {b}", { a, b })} />
     ${frames.map((frame, index) => frame && html`<section key=${index}><h3>${lanes.length > 1 ? t("Messages in flight: {lane}", { lane: lanes[index].title }) : t("Messages in flight")}</h3>
       <${On} desk=${desk} frame=${frame} a=${a} b=${b} lane=${index} /></section>`)}`;

@@ -5,7 +5,7 @@ import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { fieldWords } from "../marks/value.js";
 import { findMessage } from "../trace/messages.js";
-import { Act, AskWhy } from "./buttons.js";
+import { ActionsButton, WhyButton } from "./buttons.js";
 import { Value } from "./values.js";
 
 export function Message({ desk, id, chosen_ns, lane, t_ns }) {
@@ -16,8 +16,8 @@ export function Message({ desk, id, chosen_ns, lane, t_ns }) {
   const about = desk.system.messages[message.kind_index]?.about;
   const settled = arrive_ns <= t_ns;
   return html`<div class="row">
-      <${Act} desk=${desk} target=${{ message: id, t_ns: chosen_ns, lane }} />
-      ${settled && message.fate === "delivered" && html`<${AskWhy} desk=${desk} of=${{ event: id, at_ns: arrive_ns, node: dst, lane }} look="button small" />`}
+      <${ActionsButton} desk=${desk} target=${{ message: id, t_ns: chosen_ns, lane }} />
+      ${settled && message.fate === "delivered" && html`<${WhyButton} desk=${desk} of=${{ event: id, at_ns: arrive_ns, node: dst, lane }} className="button small" />`}
     </div>
     ${about && html`<p class="inspector-text">${about}</p>`}
     <table class="facts"><caption class="visually-hidden">${message.title}</caption><tbody>
@@ -61,5 +61,5 @@ function Cause({ desk, store, cause, at_ns, src, lane }) {
   return html`<p class="inspector-text">${before
       ? html`<button type="button" class="link-button" onClick=${() => desk.select({ message: before.id, t_ns: at_ns, lane })}>${t("{dst} received {kind} from {src}", { kind: before.title, src: before.src ?? t("external"), dst: before.dst })}</button>`
       : cause === null ? t("Earlier causes are unknown.") : t("Triggered on {node} by a timer, node startup or an external action.", { node: src ?? t("external") })}
-    ${cause !== null && html` <${AskWhy} desk=${desk} of=${{ event: cause, at_ns, node: src, lane }} />`}</p>`;
+    ${cause !== null && html` <${WhyButton} desk=${desk} of=${{ event: cause, at_ns, node: src, lane }} />`}</p>`;
 }

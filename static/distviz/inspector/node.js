@@ -10,7 +10,7 @@ import { illsOf, usualHealth } from "../trace/usual.js";
 import { LaneTable } from "./lane_table.js";
 import { log } from "../stage/event_log_actors.js";
 import { MessageList } from "./message_list.js";
-import { Act, AskWhy } from "./buttons.js";
+import { ActionsButton, WhyButton } from "./buttons.js";
 import { sinceWhen } from "./field_changes.js";
 import { Flow, fullText, isEmpty, isLog, partsOf, Records, Value } from "./values.js";
 
@@ -30,7 +30,7 @@ export function Node({ desk, id, t_ns }) {
     each(t("status"), (node, index) => condition(node, illsOf(node, usualHealth(lanes[index].store).get(id)))),
     ...(desk.kernel.nodeRows?.(known) ?? []).map(({ name, value }) => each(name, (_, index) => value(frames[index]))),
   ];
-  return html`<${Act} desk=${desk} target=${{ node: id }} row />
+  return html`<${ActionsButton} desk=${desk} target=${{ node: id }} row />
     <${LaneTable} lanes=${lanes} rows=${rows} caption=${id} />
     ${nodes.map((node, index) => node && html`<${InLane} key=${index} ...${{ desk, id, t_ns, node, index }} frame=${frames[index]} lane=${lanes[index]} many=${lanes.length > 1} />`)}`;
 }
@@ -88,7 +88,7 @@ function Parts({ desk, parts, of, since, index, node }) {
 function Since({ desk, since, index, node }) {
   const { at_ns, event } = since;
   return html`<span class="since"><button type="button" class="link-button" onClick=${() => desk.seek(at_ns)}>${t("since {time}", { time: moment(at_ns, desk.duration_ns) })}</button>
-    <${AskWhy} desk=${desk} of=${{ event, at_ns, node: node.id, lane: index }} /></span>`;
+    <${WhyButton} desk=${desk} of=${{ event, at_ns, node: node.id, lane: index }} /></span>`;
 }
 
 /** Timers that are set, messages that wait at it or are on their way to it, operations that it began. */
@@ -121,5 +121,5 @@ function Lately({ desk, id, t_ns, index, store, title }) {
   if (!rows.length) return null;
   return html`<section><h3>${title}</h3><ol class="plain lately-rows">${rows.map((row, at) => html`<li key=${at} class=${`is-${row.kind}`}>
     <button type="button" class="link-button" onClick=${() => desk.seek(row.at_ns)}>${moment(row.at_ns, desk.duration_ns)}</button> <span>${row.words}</span>
-    ${row.event !== null && html` <${AskWhy} desk=${desk} of=${{ ...row, node: id, lane: index }} />`}</li>`)}</ol></section>`;
+    ${row.event !== null && html` <${WhyButton} desk=${desk} of=${{ ...row, node: id, lane: index }} />`}</li>`)}</ol></section>`;
 }

@@ -19,7 +19,7 @@ export class LeaderClock {
   }
 
   /** `state`: the teacher's stage state (stage_snapshot.js); `age_ms`: time since the server received it; `now_ms`: the local clock. */
-  hear(state, age_ms, now_ms) {
+  receive(state, age_ms, now_ms) {
     const offset_ms = now_ms - age_ms - state.said_ms;
     const same = Math.abs(offset_ms - Math.min(...this.offsets)) < CLOCK_CHANGE_MS;
     this.offsets = [...(same ? this.offsets : []), offset_ms].slice(-MAX_OFFSET_SAMPLES);

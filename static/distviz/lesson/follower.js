@@ -53,10 +53,10 @@ export class Follower {
   }
 
   /** Handles an update from the teacher. */
-  hear({ state, age_ms, shown }) {
+  receive({ state, age_ms, shown }) {
     this.retriesLeft = MAX_RETRIES;
     if (shown) {
-      this.clock.hear(shown, age_ms, now());
+      this.clock.receive(shown, age_ms, now());
       this.leaderState = shown;
     }
     if (state === "over") this.#releaseClock();

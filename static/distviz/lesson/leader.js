@@ -47,7 +47,7 @@ export class Leader {
 
   /** Handles a lost connection. */
   lost() {
-    this.lesson.state.value = { ...this.lesson.state.peek(), trouble: t("Connection lost. Students can continue on their own, and the lesson resumes when you reconnect.") };
+    this.lesson.state.value = { ...this.lesson.state.peek(), error: t("Connection lost. Students can continue on their own, and the lesson resumes when you reconnect.") };
   }
 
   end() {
@@ -59,7 +59,7 @@ export class Leader {
   led({ lesson, key, followers }) {
     const fresh = !this.code;
     Object.assign(this, { code: lesson, key, take: false, acknowledged: true, heard_ms: now() });
-    const state = { role: "leads", lesson, followers, trouble: this.trouble };
+    const state = { role: "leads", lesson, followers, error: this.error };
     if (JSON.stringify(state) !== JSON.stringify(this.lesson.state.peek())) this.lesson.state.value = state;
     this.#inherit();
     this.#remember();
@@ -74,7 +74,7 @@ export class Leader {
       this.lesson.finish();
       return this.desk.toast(error, { bad: true });
     }
-    this.lesson.state.value = { ...this.lesson.state.peek(), trouble: error, elsewhere };
+    this.lesson.state.value = { ...this.lesson.state.peek(), error, elsewhere };
   }
 
   #publish() {
@@ -93,7 +93,7 @@ export class Leader {
     if (!sent) return;
     Object.assign(this, { number, published: shown, sent_ms: time_ms, acknowledged: false });
     this.mirror = new LeaderClock(this.desk.duration_ns);
-    this.mirror.hear(shown, 0, shown.said_ms);
+    this.mirror.receive(shown, 0, shown.said_ms);
   }
 
   /** Whether followers, who extrapolate from the last update, have drifted from this stage. */
@@ -117,10 +117,10 @@ export class Leader {
   /** The run stays private: a new lesson is cancelled, and a running one keeps its previous state. */
   #declined() {
     if (!this.code) return this.lesson.finish();
-    this.lesson.state.value = { ...this.lesson.state.peek(), trouble: this.trouble };
+    this.lesson.state.value = { ...this.lesson.state.peek(), error: this.error };
   }
 
-  get trouble() {
+  get error() {
     return isPrivate(this.desk) ? t("Your class cannot see this run because it is still private.") : "";
   }
 

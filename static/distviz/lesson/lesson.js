@@ -10,7 +10,7 @@ import { Heartbeat } from "./heartbeat.js";
 export class Lesson {
   constructor(desk, acting, feeder) {
     Object.assign(this, { desk, acting, feeder, end: null });
-    /** null; {role: "leads", lesson: code, "" at first, followers, trouble, elsewhere?: another window leads};
+    /** null; {role: "leads", lesson: code, "" at first, followers, error, elsewhere?: another window leads};
      *  or {role: "follows", lesson, alone, state: "joining" | "led" | "away" | "silent" | "lost" | "over"}. */
     this.state = signal(null);
     /** The selection that the teacher has made on this stage. */
@@ -40,7 +40,7 @@ export class Lesson {
   }
 
   #lead(saved) {
-    this.state.value = { role: "leads", lesson: saved?.lesson ?? "", followers: 0, trouble: "" };
+    this.state.value = { role: "leads", lesson: saved?.lesson ?? "", followers: 0, error: "" };
     this.end = new Leader(this, saved);
   }
 
@@ -73,9 +73,9 @@ export class Lesson {
   }
 
   /** Handles a lesson message. */
-  hear(message) {
+  receive(message) {
     if (message.is === "led") this.end?.led?.(message);
-    else if (message.is === "lesson") this.end?.hear?.(message);
+    else if (message.is === "lesson") this.end?.receive?.(message);
   }
 
   /** Handles an error message and returns whether it concerned the lesson. */

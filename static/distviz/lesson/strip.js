@@ -8,7 +8,7 @@ import { followerCountText, formatCode } from "./code.js";
 export function LessonStrip({ desk }) {
   const state = desk.lesson.state.value;
   const shown = state !== null && (state.role === "follows" || state.lesson !== "");
-  const [tone, text] = !shown ? ["", ""] : state.role === "leads" ? [state.trouble ? "troubled" : "live", state.trouble] : followerStatus(state);
+  const [tone, text] = !shown ? ["", ""] : state.role === "leads" ? [state.error ? "warning" : "live", state.error] : followerStatus(state);
   // A screen reader announces changes only in a live region that already exists.
   return html`<p class="visually-hidden" role="status">${text}</p>
     ${shown && html`<div class=${`lesson-strip ${tone}`} role="group" aria-label=${state.role === "leads" ? t("Your lesson") : t("The lesson you are following")}>
@@ -17,8 +17,8 @@ export function LessonStrip({ desk }) {
     </div>`}`;
 }
 
-function LeaderControls({ desk, state: { lesson, followers, trouble, elsewhere } }) {
-  return html`<p><b>${followerCountText(followers)}</b> <span aria-hidden="true">${trouble}</span></p>
+function LeaderControls({ desk, state: { lesson, followers, error, elsewhere } }) {
+  return html`<p><b>${followerCountText(followers)}</b> <span aria-hidden="true">${error}</span></p>
     ${elsewhere && html`<button type="button" class="button small" onClick=${() => desk.lesson.take()}>${t("Lead from this window")}</button>`}
     <button type="button" class="button small lesson-code" title=${t("Show the link")} aria-label=${t("Show the link (lesson code {code})", { code: formatCode(lesson) })} onClick=${() => (desk.dialog.value = "lesson")}>${formatCode(lesson)}</button>
     <button type="button" class="button small" aria-label=${t("End the lesson")} onClick=${() => desk.lesson.dismiss()}>${t("End")}</button>`;
@@ -37,8 +37,8 @@ function followerStatus({ state, alone }) {
   return {
     joining: ["", t("Joining the lesson…")],
     led: ["live", t("You are following your teacher.")],
-    away: ["troubled", t("Your teacher is currently away.")],
-    silent: ["troubled", t("No updates from your teacher at the moment. The lesson will resume automatically.")],
-    lost: ["troubled", t("Connection lost. You will rejoin your teacher as soon as you reconnect.")],
+    away: ["warning", t("Your teacher is currently away.")],
+    silent: ["warning", t("No updates from your teacher at the moment. The lesson will resume automatically.")],
+    lost: ["warning", t("Connection lost. You will rejoin your teacher as soon as you reconnect.")],
   }[state];
 }

@@ -61,7 +61,7 @@ export function start(root, data, kernel) {
     branch: (message) => acting.branched(message),
     error: (message) => desk.lesson?.refused(message) || acting.refused(message),
     open: () => desk.lesson?.open(),
-    lesson: (message) => desk.lesson?.hear(message),
+    lesson: (message) => desk.lesson?.receive(message),
     stored: () => {
       desk.findPace();
       acting.stored();

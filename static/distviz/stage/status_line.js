@@ -14,8 +14,8 @@ const searched = new WeakMap();
  *  workload provides the clauses never(), stalled(values), failed(values) and, if it has no individual requests, pending(values). It
  *  may set the `tolerated` failure rate and `few`, the smallest number of failures that counts. */
 export function serviceFindings(store, t_ns, progress, faulty, { tolerated = 0.01, few = 3, ...phrases }) {
-  const { stall, ok, failed, streak, between, window_ns, patience_ns } = progress;
-  if (stall && (faulty || stall.count >= MIN_FAILURES || stall.length_ns >= 3 * patience_ns)) {
+  const { stall, ok, failed, streak, between, window_ns, latency_limit_ns } = progress;
+  if (stall && (faulty || stall.count >= MIN_FAILURES || stall.length_ns >= 3 * latency_limit_ns)) {
     return [finding(OUTAGE, stall.since_ns === null ? phrases.never() : phrases.stalled({ time: span(t_ns - stall.since_ns) }))];
   }
   const above = (least, on, off) => latched(store, t_ns, (at_ns) => {
@@ -31,8 +31,8 @@ export function serviceFindings(store, t_ns, progress, faulty, { tolerated = 0.0
 }
 
 /** By Little's law, if more requests are pending than complete within the latency limit, requests hang or take far too long. */
-function piledUp(store, t_ns, { pending, pendingAt, between, window_ns, patience_ns }, phrases) {
-  const excess = (at_ns) => pendingAt(at_ns) / Math.max(4 * MIN_FAILURES, (between(at_ns - window_ns, at_ns).ok * patience_ns) / window_ns);
+function piledUp(store, t_ns, { pending, pendingAt, between, window_ns, latency_limit_ns }, phrases) {
+  const excess = (at_ns) => pendingAt(at_ns) / Math.max(4 * MIN_FAILURES, (between(at_ns - window_ns, at_ns).ok * latency_limit_ns) / window_ns);
   const piled = pending > 1 && latched(store, t_ns, (at_ns) => switched(excess(at_ns) >= 1.5, excess(at_ns) < 0.75));
   return piled ? [finding(DEGRADED, phrases.pending({ count: number(pending) }), { isSlowness: true })] : [];
 }

@@ -51,8 +51,8 @@ export function findings({ frame, system, service, faults }) {
 }
 
 /** Operations that take far longer than usual. Without a known fault, the limit is three times as long. */
-function hanging({ t_ns, open }, { patience_ns, stall }, faulty, { counts }) {
-  const late = open.filter((operation) => counts(operation) && t_ns - operation.invoked_ns >= (faulty || stall ? 1 : 3) * patience_ns);
+function hanging({ t_ns, open }, { latency_limit_ns, stall }, faulty, { counts }) {
+  const late = open.filter((operation) => counts(operation) && t_ns - operation.invoked_ns >= (faulty || stall ? 1 : 3) * latency_limit_ns);
   const values = { count: number(late.length), time: span(t_ns - late[0]?.invoked_ns) };
   return late.length ? [finding(DEGRADED, tn("{count} operation has been pending for {time}", "{count} operations have been pending for up to {time}", late.length, values))] : [];
 }

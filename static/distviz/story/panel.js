@@ -24,7 +24,7 @@ export function StoryPanel({ desk, acting }) {
 function Steps({ desk, acting, story, beats, current, diverged }) {
   const turn = beats[current]?.turn;
   const last = current === beats.length - 1;
-  const next = () => (last && diverged && !desk.readOnly ? html`<button key="told" type="button" class="button" onClick=${() => acting.toParent()}>${t("Back to the original story")}</button>`
+  const next = () => (last && diverged && !desk.readOnly ? html`<button key="original" type="button" class="button" onClick=${() => acting.toParent()}>${t("Back to the original story")}</button>`
     : html`<button key="next" type="button" class="button primary" disabled=${last} onClick=${() => story.next()}>${story.until.value === null ? t("Next") : t("Skip")} ▸</button>`);
   return html`<div class="story-steps">
     <button type="button" class="button" disabled=${current < 1} aria-label=${t("Previous beat")} onClick=${() => story.back()}>‹</button>

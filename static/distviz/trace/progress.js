@@ -50,7 +50,7 @@ export function operationRows({ from_ns, keyframe, tables }, counts = () => true
  *  `wait_ns`: how long an operation waits by design. The result has:
  *    succeeded: the total so far; ok, failed: counts within `window_ns`; between(from, until): {ok, failed}
  *    pending, pendingAt(time); streak: successes since the last failure; failuresInARow: the reverse
- *    patience_ns: the latency limit, beyond which an operation counts as hanging
+ *    latency_limit_ns: the latency limit, beyond which an operation counts as hanging
  *    stall: null, or if no attempt has succeeded for longer than that, {since_ns: the last success or null, length_ns, count: requests
  *    that have failed or hung since} */
 export function progressAt({ run, store }, { rows, wait_ns = 0 }, t_ns) {
@@ -60,21 +60,21 @@ export function progressAt({ run, store }, { rows, wait_ns = 0 }, t_ns) {
   const between = (from, until) => ({ ok: ok[upTo(until)] - ok[upTo(from)], failed: failed[upTo(until)] - failed[upTo(from)] });
   const now = upTo(t_ns);
   const latencies = line.first.filter(([at_ns]) => at_ns <= t_ns).map(([, ns]) => ns).sort((a, b) => a - b);
-  const patience_ns = wait_ns + (latencies.length ? Math.max(Math.min(1e9, store.duration_ns / 8), SLOW * latencies[(latencies.length - 1) >> 1])
+  const latency_limit_ns = wait_ns + (latencies.length ? Math.max(Math.min(1e9, store.duration_ns / 8), SLOW * latencies[(latencies.length - 1) >> 1])
     : Math.min(10e9, Math.max(store.duration_ns / 10, Math.min(2e9, store.duration_ns / 3))));
   const window_ns = windowOf(store);
   const [success, failure] = [ok, failed].map((sums) => upper(sums, sums[now] - 1));
   const held_ns = store.ranges().findLast(([from_ns]) => from_ns <= t_ns)?.[0] ?? 0;
   let start = Math.max(success, upTo(held_ns));
   while (start < now && open[start] === 0 && failed[start] === failed[success]) start += 1;
-  const hanging = upTo(t_ns - patience_ns) < start ? 0 : Math.max(0, open[upTo(t_ns - patience_ns)] - between(t_ns - patience_ns, t_ns).failed);
+  const hanging = upTo(t_ns - latency_limit_ns) < start ? 0 : Math.max(0, open[upTo(t_ns - latency_limit_ns)] - between(t_ns - latency_limit_ns, t_ns).failed);
   const until_ns = hanging ? t_ns : times[failure];
   const length_ns = until_ns - Math.max(times[start], held_ns);
-  const stalled = (hanging || failure > success) && length_ns >= patience_ns && t_ns - until_ns <= Math.max(window_ns, 2 * patience_ns);
+  const stalled = (hanging || failure > success) && length_ns >= latency_limit_ns && t_ns - until_ns <= Math.max(window_ns, 2 * latency_limit_ns);
   const since_ns = success || held_ns ? Math.max(times[success], held_ns) : null;
   return {
     ...between(t_ns - window_ns, t_ns), succeeded: ok[now], pending: open[now], pendingAt: (at_ns) => open[upTo(at_ns)], streak: ok[now] - ok[failure], failuresInARow: failed[now] - failed[success],
-    between, window_ns, patience_ns,
+    between, window_ns, latency_limit_ns,
     stall: stalled ? { since_ns, length_ns, count: hanging + failed[now] - failed[success] } : null,
   };
 }

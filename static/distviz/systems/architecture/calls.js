@@ -2,13 +2,13 @@
 
 import { described } from "../../trace/messages.js";
 
-/** [{id, from, at, endpoint, attempt, sent_ns, came_ns, left_ns, done_ns, outcome, depth, critical}] in depth-first order. A time that
+/** [{id, from, at, endpoint, attempt, sent_ns, arrived_ns, left_ns, done_ns, outcome, depth, critical}] in depth-first order. A time that
  *  is not known yet is null. critical: the response would have come earlier if this call had been faster. */
 export function callsOf(trace, request, from_ns, until_ns) {
   const children = new Map([[null, []]]);
   const calls = paired(messagesOf(trace, request, from_ns, until_ns));
   calls.forEach((call, index) => {
-    const parent = calls.slice(0, index).findLast(({ at, came_ns, left_ns }) => at === call.from && came_ns <= call.sent_ns && (left_ns ?? Infinity) >= call.sent_ns) ?? null;
+    const parent = calls.slice(0, index).findLast(({ at, arrived_ns, left_ns }) => at === call.from && arrived_ns <= call.sent_ns && (left_ns ?? Infinity) >= call.sent_ns) ?? null;
     children.set(call, []);
     children.get(parent).push(call);
   });
@@ -32,10 +32,10 @@ function messagesOf(trace, request, from_ns, until_ns) {
 function paired(messages) {
   const calls = [];
   for (const { id, kind, src, dst, sent_ns, arrive_ns, fate, body } of messages) {
-    const came_ns = fate === "delivered" ? arrive_ns : null;
-    if (kind === "call") calls.push({ id, from: src, at: dst, endpoint: body.endpoint, attempt: body.attempt, sent_ns, came_ns, left_ns: null, done_ns: null, outcome: null });
+    const arrived_ns = fate === "delivered" ? arrive_ns : null;
+    if (kind === "call") calls.push({ id, from: src, at: dst, endpoint: body.endpoint, attempt: body.attempt, sent_ns, arrived_ns, left_ns: null, done_ns: null, outcome: null });
     const request = kind === "answer" && calls.find((call) => call.left_ns === null && call.at === src && call.from === dst && call.attempt === body.attempt);
-    if (request) Object.assign(request, { left_ns: sent_ns, done_ns: came_ns, outcome: body.outcome });
+    if (request) Object.assign(request, { left_ns: sent_ns, done_ns: arrived_ns, outcome: body.outcome });
   }
   return calls;
 }

@@ -22,12 +22,12 @@ function DiagramEditor({ form, node, path, Options }) {
   const { parts } = diagram;
   const kinds = union(unwrap(node.items, form.root).node, form.root).choices;
   const titles = Object.fromEntries(kinds.map((kind) => [kind.name, choiceTitle(kind)]));
-  return html`<div role="group" class="group wide drawing" data-path=${path} aria-labelledby="${idOf(path)}-title" ref=${rootRef} onKeyDown=${(event) => key(event, connecting, commands)}>
+  return html`<div role="group" class="group wide diagram-editor" data-path=${path} aria-labelledby="${idOf(path)}-title" ref=${rootRef} onKeyDown=${(event) => key(event, connecting, commands)}>
     <${Head} ...${{ path, node, history, commands }} />
     <${Errors} form=${form} node=${node} paths=${paths} selection=${selection} choose=${commands.choose} />
     <${Palette} kinds=${kinds} add=${commands.add} full=${parts.length >= node.maxItems} />
     <${Hint} diagram=${diagram} connecting=${connecting} message=${message} />
-    <div class="drawing-room">
+    <div class="diagram-layout">
       <div data-path=${paths.links}>${parts.length > 0 && html`<${Canvas} ...${{ path, components: parts, selection, connecting, commands, titles }} invalid=${componentErrors(form, path, node).map(({ name }) => name)} />`}</div>
       <${Panel} ...${{ form, node, paths, selection, diagram, commands, Options }} />
     </div>
@@ -48,7 +48,7 @@ function useEditor({ form, node, path, rootRef }) {
   useEffect(() => {
     if (empty) form.set(path, whole(INITIAL_COMPONENTS));
   }, [empty]);
-  const canvas = () => rootRef.current.querySelector(".drawing-sheet");
+  const canvas = () => rootRef.current.querySelector(".diagram-canvas");
   const commands = {
     choose(next) {
       choose(next);
@@ -126,7 +126,7 @@ function Palette({ kinds, add, full }) {
   const [hovered, setHovered] = useState(null);
   const carry = (event, name) => event.dataTransfer.setData(DRAG_TYPE, name);
   const listeners = (kind) => ({ onPointerEnter: () => setHovered(kind), onFocus: () => setHovered(kind), onPointerLeave: () => setHovered(null), onBlur: () => setHovered(null) });
-  return html`<div class="drawing-shelf" role="group" aria-label=${t("Component palette")}>${kinds.map((kind) => html`<button type="button" key=${kind.name} class="button small" draggable="true" disabled=${full}
+  return html`<div class="diagram-palette" role="group" aria-label=${t("Component palette")}>${kinds.map((kind) => html`<button type="button" key=${kind.name} class="button small" draggable="true" disabled=${full}
     aria-label=${t("Add: {title}", { title: choiceTitle(kind) })} aria-description=${kind.node.description} onDragStart=${(event) => carry(event, kind.name)} onClick=${() => add(kind.name)} ...${listeners(kind)}>
     ${icon("plus")}${choiceTitle(kind)}</button>`)}
     <p class="field-help" aria-hidden="true">${hovered?.node.description ?? t("Click a component, or drag it onto the canvas.")}</p></div>`;
@@ -138,7 +138,7 @@ function Hint({ diagram, connecting, message }) {
   const hint = message && next ? t("{sentence} {next}", { sentence: message, next }) : message || next;
   const sentence = connecting ? t("Select the component that “{name}” should call. Press Escape to cancel.", { name: connecting })
     : hint || t("To connect two components, drag from one to the other, or select one and click “Connect to…”. Select a component to edit it.");
-  return html`<p class="drawing-says ${connecting ? "asking" : ""}" role="status">${sentence}</p>`;
+  return html`<p class="diagram-status ${connecting ? "asking" : ""}" role="status">${sentence}</p>`;
 }
 
 function Panel({ form, node, paths, selection, diagram, commands, Options }) {
@@ -149,7 +149,7 @@ function Panel({ form, node, paths, selection, diagram, commands, Options }) {
     const put = (links, field) => commands.apply({ ...diagram, links }, selection, field);
     return html`<${LinkPanel} ...${{ form, parts, put, commands, Options }} node=${unwrap(form.root.properties.links, form.root).node} path=${paths.links} ends=${selection.link} />`;
   }
-  return html`<p class="drawing-panel drawing-keys field-help">${t("Keyboard: Tab moves between components, Enter selects, Delete removes, Ctrl+Z undoes.")}</p>`;
+  return html`<p class="diagram-panel diagram-keys field-help">${t("Keyboard: Tab moves between components, Enter selects, Delete removes, Ctrl+Z undoes.")}</p>`;
 }
 
 /** Form controls, by the `input` of an option in the JSON Schema; see setup/schema_form.js. */

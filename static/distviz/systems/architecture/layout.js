@@ -3,7 +3,7 @@
 const LAYERS = { clients: 0, service: 0, function: 0, gateway: 1, balancer: 1, cache: 1, queue: 1, store: 2 };
 const [EDGE, GAP, HEAD] = [14, 18, 20];
 const WIDEST = 230;
-const TILE = { widest: 104, tallest: 64, apart: 5 };
+const TILE = { widest: 104, tallest: 64, gap: 5 };
 
 /** {frames: [{name, kind, layer, places: node indices, x, y, width, height, head}], bands: [{layer, y, height}], boxes: one per node}.
  *  A node's role is the name of its component, and its fields give the kind and the callees. */
@@ -64,12 +64,12 @@ function layered(components, width, height) {
 /** The narrow layout: one row per depth. */
 function downwards(components, width, height) {
   const lines = [...grouped(components, ({ depth }) => depth)].sort(([a], [b]) => a - b).map(([, line]) => line);
-  const apart = 8;
-  const size = Math.min(110, (height - 2 * apart - apart * (lines.length - 1)) / lines.length);
+  const gap = 8;
+  const size = Math.min(110, (height - 2 * gap - gap * (lines.length - 1)) / lines.length);
   return lines.flatMap((line, nth) => {
-    const wide = Math.min(150, (width - 2 * apart - apart * (line.length - 1)) / line.length);
-    const first = (width - line.length * (wide + apart) + apart) / 2;
-    return line.map((component, index) => ({ ...component, x: first + index * (wide + apart), y: apart + nth * (size + apart), width: wide, height: size, head: Math.min(HEAD, size / 2.4) }));
+    const wide = Math.min(150, (width - 2 * gap - gap * (line.length - 1)) / line.length);
+    const first = (width - line.length * (wide + gap) + gap) / 2;
+    return line.map((component, index) => ({ ...component, x: first + index * (wide + gap), y: gap + nth * (size + gap), width: wide, height: size, head: Math.min(HEAD, size / 2.4) }));
   });
 }
 
@@ -83,11 +83,11 @@ function bandsOf(frames) {
 /** Tiles a component's frame with its instances, as large as possible. */
 function fill({ x, y, width, height, head, places }, boxes) {
   const area = { x: x + 6, y: y + head, width: width - 12, height: height - head - 6 };
-  const { apart } = TILE;
+  const { gap } = TILE;
   let best = null;
   for (let columns = 1; columns <= places.length; columns += 1) {
     const lines = Math.ceil(places.length / columns);
-    const size = [Math.min(TILE.widest, (area.width - apart * (columns - 1)) / columns), Math.min(TILE.tallest, (area.height - apart * (lines - 1)) / lines)];
+    const size = [Math.min(TILE.widest, (area.width - gap * (columns - 1)) / columns), Math.min(TILE.tallest, (area.height - gap * (lines - 1)) / lines)];
     const worth = Math.min(size[0], size[1] * 1.8);
     if (!best || worth > best.worth) best = { columns, lines, size, worth };
   }
@@ -95,8 +95,8 @@ function fill({ x, y, width, height, head, places }, boxes) {
   places.forEach((place, nth) => {
     const line = Math.floor(nth / best.columns);
     const inThis = Math.min(best.columns, places.length - line * best.columns);
-    const left = area.x + (area.width - inThis * (wide + apart) + apart) / 2;
-    const top = area.y + (area.height - best.lines * (high + apart) + apart) / 2;
-    boxes[place] = { x: left + (nth % best.columns) * (wide + apart), y: top + line * (high + apart), width: wide, height: high };
+    const left = area.x + (area.width - inThis * (wide + gap) + gap) / 2;
+    const top = area.y + (area.height - best.lines * (high + gap) + gap) / 2;
+    boxes[place] = { x: left + (nth % best.columns) * (wide + gap), y: top + line * (high + gap), width: wide, height: high };
   });
 }

@@ -20,7 +20,7 @@ export function Waterfall({ desk, store, request, from_ns, until_ns, version }) 
 }
 
 function Row({ desk, call, from_ns, until_ns }) {
-  const { at, endpoint, attempt, sent_ns, came_ns, left_ns, done_ns, outcome, critical, depth } = call;
+  const { at, endpoint, attempt, sent_ns, arrived_ns, left_ns, done_ns, outcome, critical, depth } = call;
   const place = (ns) => (100 * (Math.min(ns, until_ns) - from_ns)) / Math.max(1, until_ns - from_ns);
   const piece = (begin, end) => ({ left: `${place(begin)}%`, width: `max(2px, ${place(end) - place(begin)}%)` });
   const failed = outcome !== null && outcome !== "ok";
@@ -30,6 +30,6 @@ function Row({ desk, call, from_ns, until_ns }) {
     <button type="button" style=${{ paddingLeft: `${Math.min(depth, 8) * 10}px` }} title=${[`${at} ${endpoint}`, ...more].join(", ")} onClick=${() => desk.seek(sent_ns)}>
       <b>${at}</b> ${endpoint}${more.length > 0 && html`<span class="visually-hidden">, ${more.join(", ")}</span>`}</button>
     <span class="waterfall-time">${span(end_ns - sent_ns)}</span>
-    <span class="waterfall-track" aria-hidden="true"><i style=${piece(sent_ns, end_ns)}></i>${came_ns !== null && html`<b style=${piece(came_ns, left_ns ?? until_ns)}></b>`}</span>
+    <span class="waterfall-track" aria-hidden="true"><i style=${piece(sent_ns, end_ns)}></i>${arrived_ns !== null && html`<b style=${piece(arrived_ns, left_ns ?? until_ns)}></b>`}</span>
   </li>`;
 }

@@ -99,8 +99,8 @@ function search(segment) {
   const { nodes } = segment.keyframe;
   const sites = new Map(nodes.filter(({ role }) => role === "device").map(({ id, fields }) => [id, fields.site]));
   const dropped = new Map(nodes.map(({ id, fields }) => [id, fields.dropped ?? 0]));
-  const crowds = new Map();
-  const enter = (site, by) => crowds.set(site, (crowds.get(site) ?? 0) + by).get(site);
+  const devicesBySite = new Map();
+  const enter = (site, by) => devicesBySite.set(site, (devicesBySite.get(site) ?? 0) + by).get(site);
   const found = { moves: [], drops: [], most: Math.max(1, ...[...sites.values()].map((site) => enter(site, 1))) };
   for (const { at_ns, node: named, field, value } of segment.tables.changes ?? []) {
     if (field !== "site" && field !== "dropped") continue;

@@ -32,10 +32,10 @@ export function arrangeMap({ sites, seats, size }, width, height) {
   const region = box(stacked ? middle : Math.min(middle, last - hub - 0.1 * width), under, hub, rows.hub);
   const y = under + rows.hub + rows.uplink;
   const each = (make) => Array.from({ length: sites }, (_, nth) => make(left + (nth + 0.5) * column));
-  const apart = Math.min(14, Math.max(1, Math.round(column * 0.07)));
-  const across = Math.min(column - apart, FIELD_WIDEST * scale, seats * size * SEAT_WIDEST * scale + 90 * scale);
+  const gap = Math.min(14, Math.max(1, Math.round(column * 0.07)));
+  const across = Math.min(column - gap, FIELD_WIDEST * scale, seats * size * SEAT_WIDEST * scale + 90 * scale);
   const fields = each((x) => box(x, y + rows.site + rows.radio, across, rows.field));
-  const plan = { roomy, scale, width, column, cloud, region, fields, sites: each((x) => box(x, y, Math.min(column - apart, SITE_WIDEST * scale), rows.site)) };
+  const plan = { roomy, scale, width, column, cloud, region, fields, sites: each((x) => box(x, y, Math.min(column - gap, SITE_WIDEST * scale), rows.site)) };
   return { ...plan, ...bandsAndLegends(plan, left, height), grid: gridOf(fields[0], seats, size, scale) };
 }
 

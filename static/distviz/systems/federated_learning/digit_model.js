@@ -15,11 +15,11 @@ export function weightsOf(model) {
   return decoded.get(model);
 }
 
-/** Classifies 64 counts of 0 to 16: {odds: probability of each digit, digit: the most likely one, or null if all are equal}. */
+/** Classifies 64 counts of 0 to 16: {probabilities: probability of each digit, digit: the most likely one, or null if all are equal}. */
 export function recognise(model, blocks) {
   const scores = weightsOf(model).map((weights) => blocks.reduce((sum, count, block) => sum + (weights[block] * count) / FULL, weights[BLOCKS]));
   const best = Math.max(...scores);
   const raised = scores.map((score) => Math.exp(score - best));
   const all = raised.reduce((sum, value) => sum + value, 0);
-  return { odds: raised.map((value) => value / all), digit: best > Math.min(...scores) ? scores.indexOf(best) : null };
+  return { probabilities: raised.map((value) => value / all), digit: best > Math.min(...scores) ? scores.indexOf(best) : null };
 }

@@ -84,7 +84,7 @@ function Predictions({ desk, blocks }) {
   const predictions = useMemo(() => computed(() => desk.lanes.value.map(({ store }, index) => {
     const frame = now_ns.value !== null && store.revision.value !== null ? desk.frame(index) : null;
     const { held, before } = frame ? federationOf(frame.nodes) : {};
-    const read = (model) => model && { round: model.round, ...(blocks.value ? recognise(model, blocks.value) : { digit: null, odds: DIGITS.map(() => 0) }) };
+    const read = (model) => model && { round: model.round, ...(blocks.value ? recognise(model, blocks.value) : { digit: null, probabilities: DIGITS.map(() => 0) }) };
     return { now: read(held?.model), before: before?.round < held?.round ? read(before) : null };
   })), []).value;
   const many = lanes.length > 1;
@@ -97,10 +97,10 @@ function Predictions({ desk, blocks }) {
   })}</ul>`;
 }
 
-function Prediction({ title, aside, answer: { round, digit, odds }, tone }) {
+function Prediction({ title, aside, answer: { round, digit, probabilities }, tone }) {
   return html`<li class=${`digit-answer ${tone}`} aria-atomic="true">
     <h3>${title} <small>${aside || t("round {round}", { round: number(round) })}</small></h3>
-    <p><b>${digit ?? "?"}</b> ${digit === null ? "\u00a0" : percent(odds[digit])}</p>
-    <div class="digit-odds" aria-hidden="true">${odds.map((share, label) => html`<span class=${label === digit ? "best" : ""}><i style=${{ height: `${100 * share}%` }}></i>${label}</span>`)}</div>
+    <p><b>${digit ?? "?"}</b> ${digit === null ? "\u00a0" : percent(probabilities[digit])}</p>
+    <div class="digit-probabilities" aria-hidden="true">${probabilities.map((share, label) => html`<span class=${label === digit ? "best" : ""}><i style=${{ height: `${100 * share}%` }}></i>${label}</span>`)}</div>
   </li>`;
 }

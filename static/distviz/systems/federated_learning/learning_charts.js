@@ -148,11 +148,11 @@ export function drawDirections(context, box, { held: { step }, last, clients }, 
   return drawDirectionsKey(pen, plot, sent.some(({ poisoning }) => poisoning));
 }
 
-function drawDirectionsKey(pen, plot, lying) {
+function drawDirectionsKey(pen, plot, hasAttackers) {
   const { context, theme } = pen;
   const y = plot.y + plot.height + 11;
   let { x } = plot;
-  for (const [word, colour, width] of [[t("server"), theme.ink, 3], lying && [t("attacker"), theme.failed, 2], [t("client"), theme.ok, 1.5]].filter(Boolean)) {
+  for (const [word, colour, width] of [[t("server"), theme.ink, 3], hasAttackers && [t("attacker"), theme.failed, 2], [t("client"), theme.ok, 1.5]].filter(Boolean)) {
     if (!fits(context, word, theme, { size: 11, room: plot.x + plot.width - x - 17 })) return;
     drawArrow(pen, [x, y], [14, 0], colour, width);
     x += 24 + caption(context, word, x + 17, y, theme, { size: 11, colour: theme.ink2 });

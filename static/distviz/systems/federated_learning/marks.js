@@ -46,7 +46,7 @@ function drawOutline(context, { x, y, width, height }, selected, hovered, theme)
 /** `client`: see federation.js; `view`: see marks/node.js. */
 export function drawClient(context, box, client, { ills, selected, hovered }, theme) {
   const { activity, held } = client;
-  const state = client.poisoning && !(activity in ICONS) ? "lying" : activity;
+  const state = client.poisoning && !(activity in ICONS) ? "poisoning" : activity;
   const tone = client.poisoning && activity !== "down" ? "failed" : TONES[activity];
   const loud = state in ICONS;
   drawFrame(context, box, { tone, loud, dashed: DASHED.includes(activity) }, theme);
@@ -77,10 +77,10 @@ function drawHistogram(context, plot, labels, theme) {
     context.fillStyle = digitColour(theme, digit);
     if (count) context.fillRect(plot.x + (digit + 0.08) * pitch, floor - (room * count) / most, pitch * 0.84, (room * count) / most);
   });
-  const apart = Math.min(size * 0.95, plot.width / main.length);
-  let from = plot.x - apart;
+  const gap = Math.min(size * 0.95, plot.width / main.length);
+  let from = plot.x - gap;
   main.forEach((digit, index) => {
-    from = Math.min(Math.max(plot.x + (digit + 0.5) * pitch, from + apart), plot.x + plot.width - (main.length - index - 0.65) * apart);
+    from = Math.min(Math.max(plot.x + (digit + 0.5) * pitch, from + gap), plot.x + plot.width - (main.length - index - 0.65) * gap);
     caption(context, String(digit), from, plot.y + size / 2 + 1, theme, { size, weight: 750, colour: digitColour(theme, digit), align: "center" });
   });
 }
@@ -107,7 +107,7 @@ const ICONS = {
   paused: (context, x, y, size, colour) => bars(context, x, y, size * 0.7, colour),
   late: (context, x, y, size, colour) => stroke(context, x, y, size, colour, [0, -1, 0, 0.1, 0.8, 0.5]),
   dropped: (context, x, y, size, colour) => stroke(context, x, y, size, colour, [-0.9, 0, 0.9, 0]),
-  lying(context, x, y, size, colour) {
+  poisoning(context, x, y, size, colour) {
     stroke(context, x, y, size, colour, [0, -1, 0, 0.3]);
     stroke(context, x, y, size, colour, [0, 0.6, 0, 1]);
   },
@@ -117,7 +117,7 @@ const ICONS = {
 function drawProblem(context, { x, y, width, height }, state, colour, theme) {
   new CanvasPen(context, theme).rect(x, y, width, height, colour, 1, 7);
   context.fillRect(x, y, width, height / 2);
-  const word = state === "lying" ? t("poisoning") : activityWord(state);
+  const word = state === "poisoning" ? t("poisoning") : activityWord(state);
   const style = [15, 13, 11].map((size) => ({ size, weight: 700, colour: theme.surface, align: "center", room: width - 4 }))
     .find((candidate) => candidate.size < height - 3 && fits(context, word, theme, candidate));
   if (style) caption(context, word, x + width / 2, y + height / 2 - 1, theme, style);

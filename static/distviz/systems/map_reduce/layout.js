@@ -40,12 +40,12 @@ function places(nodes, suits) {
 /** Places the other nodes beside the workers, or above them in a narrow picture. */
 function placeOthers(boxes, others, { tall, width, top, height }) {
   const each = Math.min(96, Math.max(40, height / others.length - 12));
-  const apart = others.length > 1 ? Math.min(34, (height - each * others.length) / (others.length - 1)) : 0;
-  const first = top + (height - each * others.length - apart * (others.length - 1)) / 2;
+  const gap = others.length > 1 ? Math.min(34, (height - each * others.length) / (others.length - 1)) : 0;
+  const first = top + (height - each * others.length - gap * (others.length - 1)) / 2;
   others.forEach((place, nth) => {
     boxes[place] = tall
       ? { x: 10 + (nth % 2) * ((width - 14) / 2), y: 10 + Math.floor(nth / 2) * 40, width: (width - 26) / 2, height: 34 }
-      : { x: 16, y: first + nth * (each + apart), width: Math.min(172, width * 0.16), height: each };
+      : { x: 16, y: first + nth * (each + gap), width: Math.min(172, width * 0.16), height: each };
   });
 }
 

@@ -8,12 +8,12 @@ import { TRANSACTIONS } from "../consensus/transactions.js";
 
 /** Blocked: in doubt for far longer than a transaction takes, or, in 2PC, without its coordinator after asking the other participants
  *  has had time to help. 3PC and Paxos Commit decide without the coordinator. */
-function findings({ frame: { t_ns, nodes, cut }, run: { config }, progress: { patience_ns }, service, faults }) {
-  const asking_ns = Math.min(patience_ns, 1.5e6 * config.doubt_timeout_ms);
+function findings({ frame: { t_ns, nodes, cut }, run: { config }, progress: { latency_limit_ns }, service, faults }) {
+  const asking_ns = Math.min(latency_limit_ns, 1.5e6 * config.doubt_timeout_ms);
   const isBlocked = (node) => Object.entries(node.fields.in_doubt ?? {}).some(([txn, since_ns]) => {
     const age_ns = t_ns + node.skew_ms * 1e6 - since_ns;
     const alone = !reachable(node, nodes, cut).some(({ id }) => id === node.fields.branches[txn]?.coordinator);
-    return age_ns >= asking_ns + (alone && config.protocol.name === "two_phase" ? 0 : patience_ns);
+    return age_ns >= asking_ns + (alone && config.protocol.name === "two_phase" ? 0 : latency_limit_ns);
   });
   const blocked = nodes.filter((node) => node.state === "up" && isBlocked(node));
   if (!blocked.length) return [...service, ...faults];

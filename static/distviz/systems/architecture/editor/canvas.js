@@ -29,21 +29,21 @@ export function Canvas({ path, components, selection, connecting, invalid, comma
     event.preventDefault();
     commands.add(event.dataTransfer.getData(DRAG_TYPE));
   };
-  return html`<div class="drawing-sheet ${connecting ? "asking" : ""}" ref=${canvasRef} style=${{ height: `${plan.height}px` }} tabindex="-1" role="group" aria-label=${t("Components and links")}
+  return html`<div class="diagram-canvas ${connecting ? "asking" : ""}" ref=${canvasRef} style=${{ height: `${plan.height}px` }} tabindex="-1" role="group" aria-label=${t("Components and links")}
       onKeyDown=${keys} onDragOver=${(event) => event.dataTransfer.types.includes(DRAG_TYPE) && event.preventDefault()} onDrop=${drop} ...${listeners}>
     ${components.map((component, index) => html`<${ComponentBox} key=${index} id=${idOf(`${path}.${index}`)} component=${component} frame=${plan.frames[index]} title=${titles[component.kind]} asks=${calleesOf(component, components)}
       selected=${selection?.part === component.name} invalid=${invalid.includes(component.name)} aimed=${drag?.over === component.name} press=${() => press(component.name)} />`)}
     <svg width=${width} height=${plan.height}>
       <${Bands} bands=${plan.bands} />
       ${plan.links.map((link) => html`<${Connection} key="${link.from} ${link.to}" link=${link} commands=${commands} selected=${selection?.link?.join() === `${link.from},${link.to}`} />`)}
-      ${drag && html`<line class="drawing-drag" x1=${drag.x0} y1=${drag.y0} x2=${drag.x} y2=${drag.y} />`}
+      ${drag && html`<line class="diagram-drag" x1=${drag.x0} y1=${drag.y0} x2=${drag.x} y2=${drag.y} />`}
     </svg>
   </div>`;
 }
 
 function Bands({ bands }) {
   const titles = [t("Application"), t("Middleware"), t("Infrastructure")];
-  return html`<g class="drawing-bands" aria-hidden="true">${bands.map(({ layer, y, height }) => height > 70 && html`<text key=${layer} transform="translate(11 ${y + height / 2}) rotate(-90)">${titles[layer]}</text>`)}</g>`;
+  return html`<g class="diagram-bands" aria-hidden="true">${bands.map(({ layer, y, height }) => height > 70 && html`<text key=${layer} transform="translate(11 ${y + height / 2}) rotate(-90)">${titles[layer]}</text>`)}</g>`;
 }
 
 function Connection({ link: { from, to, implied, line, head }, selected, commands }) {
@@ -53,7 +53,7 @@ function Connection({ link: { from, to, implied, line, head }, selected, command
     event.preventDefault();
     choose();
   };
-  return html`<g class="drawing-link ${selected ? "chosen" : ""} ${implied ? "implied" : ""}" role="button" tabindex="0" data-link="${from} ${to}" aria-pressed=${selected} aria-label=${t("{from} calls {to}", { from, to })}
+  return html`<g class="diagram-link ${selected ? "chosen" : ""} ${implied ? "implied" : ""}" role="button" tabindex="0" data-link="${from} ${to}" aria-pressed=${selected} aria-label=${t("{from} calls {to}", { from, to })}
     onClick=${choose} onKeyDown=${keys}><path class="reach" d=${line} /><path class="line" d=${line} /><path class="head" d=${head} /></g>`;
 }
 
@@ -63,10 +63,10 @@ function ComponentBox({ id, component, frame, title, asks, selected, invalid, ai
   const what = count > 1 ? `${title} × ${number(count)}` : title;
   const leads = asks.length ? t("calls {names}", { names: asks.join(t(", ")) }) : t("no outgoing calls");
   const style = { left: `${frame.x}px`, top: `${frame.y}px`, width: `${frame.width}px`, height: `${frame.height}px` };
-  return html`<button type="button" class="drawing-part ${component.kind} ${selected ? "chosen" : ""} ${invalid ? "wrong" : ""} ${aimed ? "aimed" : ""}" id=${id} data-part=${name} style=${style}
+  return html`<button type="button" class="diagram-component ${component.kind} ${selected ? "chosen" : ""} ${invalid ? "wrong" : ""} ${aimed ? "aimed" : ""}" id=${id} data-part=${name} style=${style}
     aria-pressed=${selected} aria-label=${[name, what, leads].join(t(", "))} onClick=${press}>
     <strong>${name.replaceAll("_", " ")}</strong><span>${what}</span>
-    <span class="drawing-tiles">${Array.from({ length: Math.min(count, TILES) }, (_, tile) => html`<i key=${tile}></i>`)}</span>
+    <span class="diagram-tiles">${Array.from({ length: Math.min(count, TILES) }, (_, tile) => html`<i key=${tile}></i>`)}</span>
   </button>`;
 }
 

@@ -28,7 +28,7 @@ export function ComponentPanel({ form, node, path, name, diagram, commands, Opti
   const shared = { parts: components, caller: name, Options };
   const options = (wanted) => html`<${Options} form=${componentView} node=${choice.node} path=${at} only=${Object.keys(properties).filter((key) => !DEDICATED_FIELDS.includes(key) && FIRST.includes(key) === wanted)} />`;
   const take = (now) => commands.apply(rename(diagram, name, now), { part: now }, `${at}.name`);
-  return html`<div class="drawing-panel" key=${index} role="group" aria-label="${choiceTitle(choice)}: ${name}">
+  return html`<div class="diagram-panel" key=${index} role="group" aria-label="${choiceTitle(choice)}: ${name}">
     <div class="group-head"><h3>${choiceTitle(choice)}</h3>
       <button type="button" class="button quiet small danger push" onClick=${() => commands.remove({ part: name })}>${icon("close")}${t("Remove")}</button></div>
     <p class="field-help">${choice.node.description}</p>
@@ -36,9 +36,9 @@ export function ComponentPanel({ form, node, path, name, diagram, commands, Opti
     <${Connections} component=${component} components=${components} commands=${commands} />
     ${"target" in component && html`<div class="step-fields"><${CallFields} form=${componentView} node=${choice.node} path=${at} parts=${components} caller=${name} /></div>`}
     ${options(true)}
-    ${component.kind === "clients" && html`<div class="drawing-list"><h4>${properties.asks.title}</h4>
+    ${component.kind === "clients" && html`<div class="diagram-list"><h4>${properties.asks.title}</h4>
       <${Calls} form=${componentView} node=${properties.asks} path="${at}.asks" label=${t("Add a request")} shared=${shared} /></div>`}
-    ${component.kind === "function" && html`<div class="drawing-list"><h4>${properties.steps.title}</h4>
+    ${component.kind === "function" && html`<div class="diagram-list"><h4>${properties.steps.title}</h4>
       <${Steps} form=${componentView} node=${properties.steps} path="${at}.steps" label=${properties.steps.title} shared=${shared} /></div>`}
     ${component.kind === "service" && html`<${Endpoints} form=${componentView} node=${properties.endpoints} path="${at}.endpoints" diagram=${diagram} shared=${shared} commands=${commands} />`}
     <${PartPreset} form=${componentView} node=${choice.node} at=${at} />
@@ -50,7 +50,7 @@ export function ComponentPanel({ form, node, path, name, diagram, commands, Opti
 function Connections({ component, components, commands }) {
   if (component.kind === "store") return null;
   const names = calleesOf(component, components);
-  return html`<div class="drawing-asked" role="group" aria-label=${t("Connections")}>
+  return html`<div class="diagram-connections" role="group" aria-label=${t("Connections")}>
     ${names.map((name) => html`<button type="button" class="button small" key=${name} aria-label=${t("{from} calls {to}", { from: component.name, to: name })} onClick=${() => commands.choose({ link: [component.name, name] })}>→ ${name}</button>`)}
     <button type="button" class="button small primary" onClick=${() => commands.connectFrom(component.name)}>${t("Connect to…")}</button>
     ${usesDefaultTarget(component) && names.length > 0 && html`<p class="field-help">${t("Clients call the first component until you connect them to another.")}</p>`}
@@ -67,7 +67,7 @@ function Endpoints({ form, node, path, diagram, shared, commands }) {
     return complete(node.items, form.root, { name: free, steps: [{ do: "work" }] });
   };
   const steps = item.properties.steps;
-  return html`<div class="drawing-list"><h4>${node.title}</h4>
+  return html`<div class="diagram-list"><h4>${node.title}</h4>
     ${endpoints.map((endpoint, index) => html`<details class="endpoint" key=${index} open=${index === 0 || hasError(form, `${path}.${index}`) || undefined} data-path="${path}.${index}">
       <summary>${endpoint.name}</summary>
       <div class="step-fields"><${NameField} form=${form} node=${item.properties.name} path="${path}.${index}.name" name=${endpoint.name}

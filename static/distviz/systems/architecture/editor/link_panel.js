@@ -13,7 +13,7 @@ export function LinkPanel({ form, node, path, ends, parts, put, commands, Option
   const item = unwrap(node.items, form.root).node;
   const lens = linkForm(form, path, node, { source, target }, put);
   const implied = usesDefaultTarget(parts.find(({ name }) => name === source));
-  return html`<div class="drawing-panel" key=${ends.join()} role="group" aria-label=${t("{from} calls {to}", { from: source, to: target })}>
+  return html`<div class="diagram-panel" key=${ends.join()} role="group" aria-label=${t("{from} calls {to}", { from: source, to: target })}>
     <div class="group-head"><h3>${source} → ${target}</h3>
       ${!implied && html`<button type="button" class="button quiet small danger push" onClick=${() => commands.remove({ link: ends })}>${icon("close")}${t("Remove")}</button>`}</div>
     <p class="field-help">${implied ? t("Clients call the first component until you connect them to another.") : item.description}</p>
