@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 P = ParamSpec("P")
 Result = TypeVar("Result")
 
-NAMED_AT_MOST = 3
+MAX_NAMED = 3
 
 
 class Place(str):
@@ -63,7 +63,7 @@ def note_handler(error: Exception) -> None:
 def note_property(error: Exception, world: "Cluster", prop: Property) -> None:
     """Note that the check of `prop` raised `error`, and which nodes had not started yet."""
     early = starting(world)
-    shown = ", ".join(early[:NAMED_AT_MOST]) + (f" and {len(early) - NAMED_AT_MOST} more" if len(early) > NAMED_AT_MOST else "")
+    shown = ", ".join(early[:MAX_NAMED]) + (f" and {len(early) - MAX_NAMED} more" if len(early) > MAX_NAMED else "")
     hint = f"; {shown} had not started yet (declare the property with started=True to check it later)" if early else ""
     error.add_note(Place(f"{_when(world)}, the property {prop.key} (“{prop.sentence}”) raised {_describe(error)}{hint}."))
 

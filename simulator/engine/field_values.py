@@ -25,7 +25,7 @@ class Snapshot:
     __slots__ = ("_copies", "_parts", "value")
 
     def __init__(self, value: object, new: object, earlier: "Snapshot | None" = None) -> None:
-        """Of `value`, only `new` is searched; `earlier` has the parts of the rest."""
+        """Search only `new`; reuse `earlier` for the rest of `value`."""
         self.value = value
         self._parts: list[object] = []
         _collect(new, self._parts, ())
@@ -61,7 +61,7 @@ def unsupported(value: object, finite: bool) -> object | None:
 
 
 def identical(first: object, other: object) -> bool:
-    """Of two equal values, whether they also agree in what `==` ignores: the classes of tuples, True or 1, the order of a dict."""
+    """Whether two equal values also have the same types and dict order."""
     if first is other or {first.__class__, other.__class__} <= {int, float}:
         return True
     if first.__class__ is not other.__class__:

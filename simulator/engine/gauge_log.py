@@ -17,7 +17,7 @@ WORK_PER_WINDOW = 400_000
 window has readings only at samples and actions."""
 
 UNITS_PER_SECOND = {"s": 1.0, "ms": 1000.0}
-"""A gauge in one of these units may be an age, which grows while no event happens."""
+"""Time units. A gauge with such a unit may measure an age, which grows between events."""
 
 AGE_TOLERANCE = 0.1
 """How far from one second per second an age may grow: the clocks of nodes drift."""

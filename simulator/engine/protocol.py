@@ -142,7 +142,7 @@ class Protocol:
         self.cluster.settle()
         return self.recording.unfinished()
 
-    def standing(self) -> tuple[int, int]:
+    def open_and_failed(self) -> tuple[int, int]:
         """(operations that wait for their answer, operations that have failed so far, or of which nobody knows)."""
         telling = self.cluster.telling
         return len(telling.open), telling.outcomes["fail"] + telling.outcomes["info"]

@@ -13,7 +13,7 @@ SAMPLES_A_WINDOW = 20
 
 
 class Simulation(Protocol):
-    """A system that runs. Both kernels keep this contract."""
+    """A system that runs. All three kernels keep this contract."""
 
     now_ns: int
     trace: Trace
@@ -50,7 +50,7 @@ class Simulation(Protocol):
 class Measuring(Protocol):
     """What a Simulation can do besides, where a Branch is to show what its Action changed."""
 
-    def standing(self) -> tuple[int, int]:
+    def open_and_failed(self) -> tuple[int, int]:
         """(who waits for an answer, how many had none so far)."""
 
     def mark(self) -> object:

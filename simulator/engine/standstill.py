@@ -3,7 +3,7 @@
 from simulator.engine.words import N_
 
 REQUESTS_PER_CLIENT, REQUESTS_BESIDES = 20, 200_000
-RETRIES_AT_MOST = 3_000_000
+MAX_RETRIES = 3_000_000
 """More requests of closed-loop clients or more retries than this at one instant are taken for an endless loop."""
 
 SENTENCE = N_("Simulated time stalled at {at_s:g} s: requests or retries are looping with zero delay. Set think_ms or backoff_ms above 0.")
@@ -28,5 +28,5 @@ class StandstillDetector:
         """Both counts are totals so far; `requests` is that of closed-loop clients."""
         if now_ns != self._now_ns:
             self._now_ns, self._requests, self._retries = now_ns, requests, retries
-        elif 0 < self._requests_at_most < requests - self._requests or retries - self._retries > RETRIES_AT_MOST:
+        elif 0 < self._requests_at_most < requests - self._requests or retries - self._retries > MAX_RETRIES:
             raise StandstillError(now_ns)

@@ -36,7 +36,7 @@ def unanswered(load: Load) -> int:
 
 def allowed_failure_share(objective: Objective | None) -> float:
     """The share of the requests that may stay unanswered."""
-    return objective.failure_share if objective else service.FAILURES_AT_MOST
+    return objective.failure_share if objective else service.MAX_ERROR_RATE
 
 
 def served(load: Load, objective: Objective | None, stability: Stability, missed: int, sent: int) -> LoadVerdict:

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from simulator.engine.words import N_
-from simulator.judges.service import FAILURES_AT_MOST, LoadVerdict, percent_ceil, percent_floor
+from simulator.judges.service import MAX_ERROR_RATE, LoadVerdict, percent_ceil, percent_floor
 from simulator.parts.options import Option, quantity
 
 MET = N_("SLO met: {share} % of requests succeeded within {below} ms; {used} % of the error budget was consumed.")
@@ -27,15 +27,15 @@ class Objective(Option, title=N_("SLO")):
     percentile: float = quantity(0.99, N_("Latency percentile"), gt=0, lt=1, about=N_(
         "0.99 (p99): 99 % of requests must succeed within the latency threshold."))
     below_ms: float | None = quantity(None, N_("Latency threshold"), "ms", gt=0, le=86_400_000, about=N_("Empty: no limit."))
-    failure_share: float = quantity(FAILURES_AT_MOST, N_("Maximum error rate"), ge=0, lt=1,
+    failure_share: float = quantity(MAX_ERROR_RATE, N_("Maximum error rate"), ge=0, lt=1,
                                     about=N_("0.001: one request in a thousand may fail."))
 
 
 @dataclass(frozen=True, slots=True)
 class RequestCounts:
-    """Request counts. asked: all with a known outcome. timely: succeeded within the latency threshold. missed: unsuccessful."""
+    """Request counts. total: all with a known outcome. timely: succeeded within the latency threshold. missed: unsuccessful."""
 
-    asked: int
+    total: int
     timely: int
     missed: int
 
@@ -62,14 +62,14 @@ class SloResult:
 
 def judge(objective: Objective, stable: bool, counts: RequestCounts) -> SloResult:
     """Evaluate `objective` on the request counts."""
-    late, failures = budgets(objective, counts, counts.asked)
-    if not counts.asked:
+    late, failures = budgets(objective, counts, counts.total)
+    if not counts.total:
         return SloResult(stable, late, failures, NOTHING if stable else GROWS)
-    failed = percent_ceil(counts.missed / counts.asked)
-    timely = {"share": percent_floor(counts.timely / counts.asked), "below": f"{objective.below_ms or 0:,.6g}"}
+    failed = percent_ceil(counts.missed / counts.total)
+    timely = {"share": percent_floor(counts.timely / counts.total), "below": f"{objective.below_ms or 0:,.6g}"}
     too_late = timely | {"wanted": f"{100 * objective.percentile:.6g}"}
-    is_late = late is not None and counts.timely < objective.percentile * counts.asked
-    if counts.missed > objective.failure_share * counts.asked:
+    is_late = late is not None and counts.timely < objective.percentile * counts.total
+    if counts.missed > objective.failure_share * counts.total:
         too_many = {"failed": failed, "most": f"{100 * objective.failure_share:.6g}"}
         template, values = (LATE_AND_FAILED, too_late | too_many) if is_late else (FAILED, too_many)
         return SloResult(False, late, failures, template, values)
@@ -98,21 +98,21 @@ def report(objective: Objective, result: SloResult, counts: RequestCounts, accou
                                                                                                                                   object]:
     """The SLO as JSON with a result that is already known. `accounts` holds (at_ns, cumulative request counts) in time order."""
     timed = objective.below_ms is not None
-    used = [budgets(objective, so_far, counts.asked) for _at_ns, so_far in accounts]
+    used = [budgets(objective, so_far, counts.total) for _at_ns, so_far in accounts]
     return objective.model_dump() | {
         "met": result.met, "sentence": result.sentence, "template": result.template, "values": result.params,
-        "timely_share": counts.timely / counts.asked if counts.asked and timed else None,
-        "unanswered_share": counts.missed / counts.asked if counts.asked else None,
+        "timely_share": counts.timely / counts.total if counts.total and timed else None,
+        "unanswered_share": counts.missed / counts.total if counts.total else None,
         "late_budget": result.late_budget, "failure_budget": result.failure_budget,
         "spent": {"t_ns": [at_ns for at_ns, _so_far in accounts], "late": [late for late, _failures in used],
                   "failures": [failures for _late, failures in used]},
     }
 
 
-def budgets(objective: Objective, counts: RequestCounts, asked: int) -> tuple[float | None, float | None]:
-    """The fractions (late, failures) that `counts` consumes of the error budgets for `asked` requests."""
-    late = None if objective.below_ms is None else _used(counts.asked - counts.timely, (1.0 - objective.percentile) * asked)
-    return late, _used(counts.missed, objective.failure_share * asked)
+def budgets(objective: Objective, counts: RequestCounts, total: int) -> tuple[float | None, float | None]:
+    """The fractions (late, failures) that `counts` consumes of the error budgets for `total` requests."""
+    late = None if objective.below_ms is None else _used(counts.total - counts.timely, (1.0 - objective.percentile) * total)
+    return late, _used(counts.missed, objective.failure_share * total)
 
 
 def _used(consumed: int, allowed: float) -> float | None:

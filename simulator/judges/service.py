@@ -9,13 +9,13 @@ from typing import NamedTuple
 
 from simulator.engine.words import N_
 
-FAILURES_AT_MOST = 0.001
+MAX_ERROR_RATE = 0.001
 """The default limit on the error rate."""
 
 HANG_FACTOR = 2
 """A request *hangs* once it has been in the system this many times as long as the slowest response took."""
 
-HANGING_AT_LEAST = 12
+MIN_HANGING = 12
 """Fewer hanging requests may be random. Whether the slowest request has finished is a coin toss even with a heavy tail, and likewise for
 the next slowest, so fewer than one healthy run in 2^12 has this many.
 """
@@ -61,48 +61,48 @@ class Users(NamedTuple):
     users: int
 
 
-def stuck(users: Users, most: float) -> LoadVerdict | None:
+def stuck(users: Users, max_error_rate: float) -> LoadVerdict | None:
     """Detect stuck users. In a closed loop they send nothing more, so an outage costs only a few requests."""
-    if users.hanging <= most * users.users:
+    if users.hanging <= max_error_rate * users.users:
         return None
     return LoadVerdict(False, HANGING, {"hanging": f"{users.hanging:,}", "users": f"{users.users:,}"})
 
 
-def with_users(requests: LoadVerdict, users: Users, most: float) -> LoadVerdict:
-    """The verdict on the requests, overridden if it is "served" but more than the fraction `most` of the users hang."""
-    return (stuck(users, most) if requests.served else None) or requests
+def with_users(requests: LoadVerdict, users: Users, max_error_rate: float) -> LoadVerdict:
+    """The verdict on the requests, overridden if it is "served" but more than the fraction `max_error_rate` of the users hang."""
+    return (stuck(users, max_error_rate) if requests.served else None) or requests
 
 
 def unanswered(ok: int, failed: int, hanging: int) -> int:
     """The number of unsuccessful requests: failures, plus hanging requests if there are enough of them to be significant."""
-    return failed + (hanging if hanging >= HANGING_AT_LEAST or not ok else 0)
+    return failed + (hanging if hanging >= MIN_HANGING or not ok else 0)
 
 
-def judge(stable: bool, answered: int, missed: int, most: float = FAILURES_AT_MOST, too_short: bool = False,
+def judge(stable: bool, succeeded: int, failed: int, max_error_rate: float = MAX_ERROR_RATE, too_short: bool = False,
           unfinished: int = 0) -> LoadVerdict:
-    """Check a load with `answered` successful and `missed` unsuccessful requests.
+    """Check whether a load was sustained, given how many of its requests succeeded and failed.
 
-    most: the limit on the error rate.
+    max_error_rate: the limit on the error rate.
     too_short: the run is too short to determine stability.
-    unfinished: requests still in flight that are not counted in `missed`.
+    unfinished: requests still in flight that are not counted in `failed`.
     """
-    count = answered + missed
+    count = succeeded + failed
     if not count:
         return LoadVerdict(stable, NOTHING if stable else GROWS)
-    if not answered:
+    if not succeeded:
         return LoadVerdict(False, NONE_SUCCEEDED, {"count": f"{count:,}"})
-    if missed > most * count:
-        return LoadVerdict(False, FAILED, {"failed": f"{missed:,}", "count": f"{count:,}", "share": percent_ceil(missed / count),
-                                       "most": f"{100 * most:.6g}"})
+    if failed > max_error_rate * count:
+        return LoadVerdict(False, FAILED, {"failed": f"{failed:,}", "count": f"{count:,}", "share": percent_ceil(failed / count),
+                                           "most": f"{100 * max_error_rate:.6g}"})
     if not stable:
         return LoadVerdict(False, GROWS)
     if unfinished > 0:
-        template = TOO_SHORT_IN_FLIGHT if too_short else SERVED_IN_FLIGHT if missed else IN_FLIGHT
+        template = TOO_SHORT_IN_FLIGHT if too_short else SERVED_IN_FLIGHT if failed else IN_FLIGHT
         return LoadVerdict(True, template,
-                           {"share": percent_floor(answered / count), "count": f"{count:,}", "unfinished": f"{unfinished:,}"})
-    if not missed and not too_short:
+                           {"share": percent_floor(succeeded / count), "count": f"{count:,}", "unfinished": f"{unfinished:,}"})
+    if not failed and not too_short:
         return LoadVerdict(True, ALL, {"count": f"{count:,}"})
-    return LoadVerdict(True, TOO_SHORT if too_short else SERVED, {"share": percent_floor(answered / count), "count": f"{count:,}"})
+    return LoadVerdict(True, TOO_SHORT if too_short else SERVED, {"share": percent_floor(succeeded / count), "count": f"{count:,}"})
 
 
 def percent_floor(share: float) -> str:

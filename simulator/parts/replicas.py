@@ -10,7 +10,7 @@ Draw = Callable[[int], int]
 """Returns a uniform random integer below its argument."""
 Fits = Callable[[int], bool]
 
-TRIES = 12
+MAX_DRAWS = 12
 """Random draws before falling back to a scan of all nodes."""
 
 
@@ -76,7 +76,7 @@ def _pick(candidates: list[int], draw: Draw, fits: Fits) -> int | None:
     """A uniformly chosen eligible node, or None if there is none."""
     if not candidates:
         return None
-    for _ in range(TRIES):
+    for _ in range(MAX_DRAWS):
         node = candidates[draw(len(candidates))]
         if fits(node):
             return node

@@ -64,10 +64,10 @@ def _measure(document: ScenarioDocument, seed: int, journal: Iterable[Action], i
     for until_ns in _sample_times(0, at_ns):
         run.live(until_ns)
         heartbeat()
-    mark, samples = simulation.mark(), [simulation.standing()]
+    mark, samples = simulation.mark(), [simulation.open_and_failed()]
     for until_ns in _sample_times(at_ns, document.duration_ns):
         run.live(until_ns)
-        samples.append(simulation.standing())
+        samples.append(simulation.open_and_failed())
         heartbeat()
     waiting, failed = np.array(samples, np.int64).T
     return Aftermath(simulation.since(mark), waiting[1:], np.diff(failed))

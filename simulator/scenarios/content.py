@@ -90,7 +90,7 @@ class Turn(Part):
     compare: list[Lane] | None = Field(default=None, min_length=2, max_length=4)
     view: Literal["history", "hunt", "results", "spacetime"] | None = None
 
-    def told(self, language: str) -> dict[str, object]:
+    def localized(self, language: str) -> dict[str, object]:
         """Plain data in `language`: {"label", "action" | "compare" | "view"}."""
         task = self.model_dump(include={"action", "view"}, exclude_none=True)
         if self.compare:
@@ -106,10 +106,10 @@ class Beat(Part):
     text: Sentence | Sentences
     turn: Turn | None = None
 
-    def told(self, language: str) -> dict[str, object]:
+    def localized(self, language: str) -> dict[str, object]:
         """The beat in `language`, as plain data."""
         return {"at_ns": self.at_ns, "title": in_language(self.title, language), "text": in_language(self.text, language),
-                "turn": self.turn and self.turn.told(language)}
+                "turn": self.turn and self.turn.localized(language)}
 
 
 def localized_lanes(lanes: list[Lane] | None, language: str) -> list[dict[str, object]]:

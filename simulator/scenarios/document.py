@@ -111,7 +111,7 @@ class ScenarioDocument(Part):
 
     def story(self, language: str) -> list[dict[str, Any]]:
         """The beats in `language` as plain data, in order of time: {"at_ns", "title", "text", "turn": what the last one asks for | null}."""
-        return [beat.told(language) for beat in self.beats or ()]
+        return [beat.localized(language) for beat in self.beats or ()]
 
     def lanes(self, language: str) -> list[dict]:
         """The suggested lanes as {"title", "config"}, titles in `language`; empty where none are suggested."""

@@ -43,7 +43,7 @@ class CustomSystemsMiddleware:
         return None if message is None else answer(request, 409, message.say(_))
 
 
-def shown() -> dict[str, object] | None:
+def page_data() -> dict[str, object] | None:
     """The FOLDER, or None if none is configured."""
     current = folder.current()
     return None if current is None else {"path": str(current.path), "files": [_file(current, name) for name in current.codes]}

@@ -37,7 +37,7 @@ class Probe(Generic[T]):
         self._finished = self._began = float("-inf")
         self._task: asyncio.Task[None] | None = None
 
-    async def answer(self) -> T | None:
+    async def result(self) -> T | None:
         """The result, or None if the check failed or timed out."""
         now = time.monotonic()
         if self._task is None and now - self._finished < CACHE_S:
@@ -48,15 +48,15 @@ class Probe(Generic[T]):
         return self._result if done else None
 
     async def _run(self) -> None:
-        mine, answer = self._began, None
+        mine, result = self._began, None
         try:
-            answer = await database_sync_to_async(self._check, thread_sensitive=False)()
+            result = await database_sync_to_async(self._check, thread_sensitive=False)()
         except (DatabaseError, redis.RedisError) as error:
             if self._result is not None:  # log once per outage
                 log.warning("a health check failed: %s", error)
         finally:
             if mine == self._began:
-                self._result, self._finished, self._task = answer, time.monotonic(), None
+                self._result, self._finished, self._task = result, time.monotonic(), None
 
 
 def _database() -> bool:

@@ -13,7 +13,7 @@ from simulator.runs.gallery.catalogue import Line
 from simulator.runs.gallery.demonstration import home
 from simulator.runs.gallery.home_choice import Choice
 from simulator.web.catalogue import by_system, listed, own
-from simulator.web.custom_systems import shown as own_folder
+from simulator.web.custom_systems import page_data as own_folder
 from simulator.web.page import page
 from simulator.web.who import remembered
 from simulator.web.words import in_language
@@ -21,7 +21,7 @@ from simulator.web.words import in_language
 S = 1_000_000_000
 
 
-def shown(who: Who) -> dict[str, object]:
+def page_data(who: Who) -> dict[str, object]:
     """The template context of the home page for `who`."""
     systems = service.systems()
     chosen = home_choice.choice()

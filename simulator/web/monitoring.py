@@ -44,7 +44,7 @@ class Operators:
         unknown = [name for name in named if name not in self.parts]
         if unknown:
             return 400, JSON, json.dumps({"error": f"part must be one of {', '.join(self.parts)}."}).encode()
-        answers = await asyncio.gather(*(self.parts[name].answer() for name in named))
+        answers = await asyncio.gather(*(self.parts[name].result() for name in named))
         found = dict(zip(named, map(bool, answers), strict=True))
         return 200 if all(found.values()) else 503, JSON, json.dumps(found).encode()
 
@@ -53,7 +53,7 @@ class Operators:
         authorization, token = dict(scope["headers"]).get(b"authorization", b""), settings.DISTVIZ_METRICS_TOKEN
         if not settings.DISTVIZ_OPEN and not (token and hmac.compare_digest(authorization, f"Bearer {token}".encode())):
             return (401 if token else 404), JSON, b"{}"
-        found = await self.numbers.answer()
+        found = await self.numbers.result()
         return (503, JSON, b"{}") if found is None else (200, CONTENT_TYPE_LATEST, found)
 
     async def _counted_socket(self, scope: Scope, receive: Receive, send: Send) -> None:

@@ -133,7 +133,7 @@ IN_PLACE = "Distviz-In-Place"
 @page("GET")
 def gallery(request: HttpRequest):
     """The home page: a comparison that plays, and every scenario."""
-    return render(request, "gallery.html", {"home": home.shown(remembered(request)), "page_data": data_of(request)})
+    return render(request, "gallery.html", {"home": home.page_data(remembered(request)), "page_data": data_of(request)})
 
 
 @page("GET", "POST")

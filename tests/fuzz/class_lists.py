@@ -13,7 +13,7 @@ if not apps.ready:
     django.setup()
 
 from simulator.runs import Mistake, Phrase
-from simulator.web.accounts.class_list import PEOPLE_AT_MOST, parse
+from simulator.web.accounts.class_list import MAX_PEOPLE, parse
 from simulator.web.accounts.class_list.columns import TITLES
 
 _LISTS = [
@@ -44,7 +44,7 @@ def read(data: bytes) -> None:
     except Mistake as refusal:
         assert refusal.field == "file" and refusal.status in (400, 413) and refusal.say(str)
         return
-    assert 0 < len(people) <= PEOPLE_AT_MOST
+    assert 0 < len(people) <= MAX_PEOPLE
     assert [person.line for person in people] == sorted(person.line for person in people) and people[0].line > 0
     for sentence in [*people.notes, *(person.wrong for person in people if person.wrong)]:
         assert isinstance(sentence, Phrase) and sentence.say(str) == sentence

@@ -3,13 +3,13 @@
 import pytest
 
 from simulator.judges import service
-from simulator.judges.service import HANGING_AT_LEAST, judge, percent_ceil, percent_floor, unanswered
+from simulator.judges.service import MIN_HANGING, judge, percent_ceil, percent_floor, unanswered
 
 
 def test_load_is_sustained_if_enough_requests_succeed():
     assert judge(True, 1000, 0).sentence == "Load sustained: all 1,000 requests succeeded, and all queues are stable."
     assert judge(True, 999, 1).served and not judge(True, 998, 2).served
-    assert judge(True, 998, 2, most=0.01).served, "how much may fail is for the clients to say"
+    assert judge(True, 998, 2, max_error_rate=0.01).served, "how much may fail is for the clients to say"
 
 
 def test_rejected_load_is_not_sustained():
@@ -33,7 +33,7 @@ def test_short_run_does_not_claim_stable_queues():
 
 
 def test_hanging_requests_count_from_threshold():
-    assert unanswered(100, 3, HANGING_AT_LEAST - 1) == 3 and unanswered(100, 3, HANGING_AT_LEAST) == 3 + HANGING_AT_LEAST
+    assert unanswered(100, 3, MIN_HANGING - 1) == 3 and unanswered(100, 3, MIN_HANGING) == 3 + MIN_HANGING
     assert unanswered(0, 0, 1) == 1, "where nobody was answered, the first that waits is without an answer"
 
 

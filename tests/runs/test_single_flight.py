@@ -19,9 +19,9 @@ def test_concurrent_callers_share_one_result():
 
     together = SingleFlight(4)
     with ThreadPoolExecutor(20) as threads:
-        first = threads.submit(together.answer, "why", make)
+        first = threads.submit(together.do, "why", make)
         asked.wait()
-        others = [threads.submit(together.answer, "why", make) for _ in range(19)]
+        others = [threads.submit(together.do, "why", make) for _ in range(19)]
         may.set()
         assert {future.result() for future in (first, *others)} == {"because"}
     assert made == [1]
@@ -30,8 +30,8 @@ def test_concurrent_callers_share_one_result():
 def test_errors_are_not_cached_and_old_results_evicted():
     together = SingleFlight(2)
     with pytest.raises(ZeroDivisionError):
-        together.answer("a", lambda: 1 // 0)
-    assert [together.answer("a", lambda number=number: number) for number in (1, 2)] == [1, 1]
+        together.do("a", lambda: 1 // 0)
+    assert [together.do("a", lambda number=number: number) for number in (1, 2)] == [1, 1]
     for key in "bc":
-        together.answer(key, lambda: 0)
+        together.do(key, lambda: 0)
     assert list(together) == ["b", "c"]

@@ -20,7 +20,7 @@ def test_worker_starts_without_compiling(tmp_path, settings, monkeypatch):
     monkeypatch.setattr(compiled, "elsewhere", [False])
     monkeypatch.setattr(compilation, "is_there", lambda _strategy, _state: False)
     monkeypatch.setattr(architectures, "are_available", lambda _units: False)
-    monkeypatch.setattr("simulator.parts.jit.compilation.machine_code", None)
+    monkeypatch.setattr("simulator.parts.jit.compilation.compile_unit", None)
     warm.ready()
     compiler.withdraw()
     assert compiled.elsewhere == [True]

@@ -133,7 +133,7 @@ def test_there_are_challenges_for_every_system_and_every_level():
 @pytest.mark.parametrize("key", challenges())
 def test_a_built_in_challenge_is_complete_in_both_languages(key):
     challenge = challenges()[key]
-    english, chinese = challenge.told("en"), challenge.told("zh-hans")
+    english, chinese = challenge.localized("en"), challenge.localized("zh-hans")
     assert len(challenge.hints) >= 2 and english["lesson"] and challenge.solution.why and all(failure.why for failure in challenge.failures)
     assert not re.search("[\u4e00-\u9fff]", json.dumps(english, ensure_ascii=False))
     assert all(re.search("[\u4e00-\u9fff]", text) for text in (chinese["title"], chinese["text"], chinese["lesson"], *chinese["hints"]))

@@ -40,7 +40,7 @@ def around(mean: float, jitter: float = 0.0, **more) -> dict:
 def answered(cells: list[dict], *axes: dict) -> tuple[dict, str]:
     """(ranking result, summary sentence)."""
     document = parse(JOB)
-    found, sentences = ranking.answer(document, planned(document, {"axes": list(axes), "seeds": 4}), cells)
+    found, sentences = ranking.conclusion(document, planned(document, {"axes": list(axes), "seeds": 4}), cells)
     return found, sentences["job_s"]
 
 

@@ -59,7 +59,7 @@ def test_no_route_reveals_the_bug(visitor, key):
     for address, (_status, text) in answers.items():
         assert text.count(bug) <= min(map(text.count, twins)), address
         assert text.count(twins[bug]) <= min(map(text.count, twins.values())), address
-        assert document.told("en")["lesson"] not in text, address
+        assert document.localized("en")["lesson"] not in text, address
     assert breaches and answers[f"/api/runs/{run.pk}/why/?event={breaches[0]}"][0] == 200
     assert [answers[f"/api/runs/{run.pk}/{name}"][0] for name in ("file.html", "shiviz.log", "document.json")] == [200, 200, 409]
 

@@ -137,7 +137,7 @@ def test_long_run_is_downsampled_and_reports_stride(visitor, played, monkeypatch
     whole = service.bundle_of(run, 10**9)
     thinner = service.bundle_of(run, len(whole.block) - 1)
     assert (whole.stride, thinner.stride) == (1, 2) and len(thinner.block) < len(whole.block)
-    monkeypatch.setattr(html_file, "BLOCKS_AT_MOST", len(whole.block) - 1)
+    monkeypatch.setattr(html_file, "MAX_BLOCKS", len(whole.block) - 1)
     for segment in segments_of(file_of(visitor, run)):
         messages, told = codec._unpacked(segment["tables"]["messages"]), segment["meta"]["messages"]
         assert all(number % 2 == 0 for number in messages["id"]) and told["stride"] == 2
@@ -146,7 +146,7 @@ def test_long_run_is_downsampled_and_reports_stride(visitor, played, monkeypatch
 
 def test_oversized_run_is_rejected_with_a_message(visitor, played, monkeypatch):
     monkeypatch.setattr(bundle, "LONGEST", 1000)
-    monkeypatch.setattr(html_file, "BLOCKS_AT_MOST", 1000)
+    monkeypatch.setattr(html_file, "MAX_BLOCKS", 1000)
     answer = visitor.get(f"/api/runs/{played(builtin()['paxos-one-proposer'].document()).pk}/file.html")
     assert answer.status_code == 413 and "too long to export as a single file" in answer.json()["error"]
 

@@ -205,7 +205,7 @@ def test_lesson_recovers_after_redis_restarts_empty(visitor, client_of, valkey, 
 
 
 def test_follower_limit_is_enforced(visitor, client_of, monkeypatch):
-    monkeypatch.setattr(storage, "FOLLOWERS_AT_MOST", 1)
+    monkeypatch.setattr(storage, "MAX_FOLLOWERS", 1)
 
     @class_of(visitor, client_of(), client_of())
     async def story(leads, first, second):

@@ -103,7 +103,7 @@ def test_probe_result_is_cached(monkeypatch):
 
     @async_to_sync
     async def answers():
-        return await look.answer()
+        return await look.result()
 
     assert all(answers() for _probe in range(20)) and len(looks) == 1
     now[0] += health.CACHE_S

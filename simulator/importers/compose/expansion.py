@@ -37,9 +37,9 @@ class Budget:
                 self.take(1, len(str(item)))
 
 
-def too_many_values(most: int) -> Mistake:
-    """The error for a file that expands to more than `most` values."""
-    return Mistake("file", Phrase(N_("The YAML exceeds {most:,} values after expansion."), most=most), status=413)
+def too_many_values(limit: int) -> Mistake:
+    """The error for a file that expands to more than `limit` values."""
+    return Mistake("file", Phrase(N_("The YAML exceeds {most:,} values after expansion."), most=limit), status=413)
 
 
 def too_deep() -> Mistake:

@@ -30,6 +30,6 @@ def check_diagram(parts: Sequence[Mapping[str, object]], links: Sequence[Json] =
     _check(len(links), MAX_LINKS, N_("The diagram for this file would have more than {most:,} links."))
 
 
-def _check(count: int, most: int, sentence: str) -> None:
-    if count > most:
-        raise Mistake("file", Phrase(sentence, most=most), status=413)
+def _check(count: int, limit: int, sentence: str) -> None:
+    if count > limit:
+        raise Mistake("file", Phrase(sentence, most=limit), status=413)

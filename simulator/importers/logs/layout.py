@@ -95,18 +95,18 @@ def table(head: list[str], delimiter: str, header: bool) -> Table:
 @lru_cache(maxsize=256)
 def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, float]:
     """The parser for a pattern, strict or loose, that matches the most lines, and the fraction that it matches."""
-    pattern, best, most = parsed(text), None, -1.0
+    pattern, best, best_share = parsed(text), None, -1.0
     lines = [line for line in head if line.strip() and not (others and re.match(others, line))]
     for before in PREFIXES:
         for loose in (False, True):
             found = Lines(pattern, Manner(loose, before), N_("does not match this format"), others)
             share = len(first_rows(found, lines)) / max(len(lines), 1)
-            if best is None or share > most + 0.01:
-                best, most = found, share
+            if best is None or share > best_share + 0.01:
+                best, best_share = found, share
             if share > 0.95:
                 return found, share
     assert best
-    return best, most
+    return best, best_share
 
 
 def column_indices(name: str, columns: list[str]) -> list[int]:

@@ -37,11 +37,11 @@ def read_requests(source: Source, mapping: Mapping | None = None, limits: Limits
 class _Log:
     """Accumulates parsed rows in integer columns, and the first rejected rows."""
 
-    def __init__(self, most: int):
+    def __init__(self, limit: int):
         self._columns = Columns()
         self._refused: list[tuple[int, Phrase]] = []
         self._refused_total = 0
-        self._most = most
+        self._limit = limit
 
     def add(self, rows: Rows, roles: Roles) -> None:
         """Parse and append `rows`."""
@@ -56,8 +56,8 @@ class _Log:
                 columns = {name: column[~bad] for name, column in columns.items()}
             self._columns.add(columns)
         self._refused = (self._refused + sorted(refused, key=itemgetter(0)))[:REFUSED_SHOWN]
-        if self._columns.count + self._refused_total > self._most:
-            raise Mistake("file", Phrase(N_("The file has more than {most:,} rows."), most=self._most), status=413)
+        if self._columns.count + self._refused_total > self._limit:
+            raise Mistake("file", Phrase(N_("The file has more than {most:,} rows."), most=self._limit), status=413)
 
     def requests(self, mapping: Mapping, roles: Roles) -> Requests:
         """All requests, sorted by start time and shifted so that the first starts at 0."""

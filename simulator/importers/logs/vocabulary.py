@@ -82,4 +82,4 @@ def likely_unit(texts: Iterable[str], apache: bool = False) -> str:
         return "s" if middle < 10 else "ms"
     if apache:
         return "s" if 0 in values and max(values) < 60 else "us"
-    return next((unit for unit, most in (("ms", 6e4), ("us", 6e7)) if middle < most), "ns")
+    return next((unit for unit, limit in (("ms", 6e4), ("us", 6e7)) if middle < limit), "ns")

@@ -127,9 +127,9 @@ def _peak_concurrency(activities: list[Activity]) -> int:
     """The peak concurrency. The last 5 % of each activity is ignored, because clocks are coarse."""
     starts = [activity.start_ns for activity in activities]
     ends = sorted(activity.end_ns - (activity.end_ns - activity.start_ns) // 20 for activity in activities)
-    most = ended = 0
+    peak = ended = 0
     for begun, start in enumerate(starts, 1):
         while ended < begun - 1 and ends[ended] <= start:
             ended += 1
-        most = max(most, begun - ended)
-    return most
+        peak = max(peak, begun - ended)
+    return peak

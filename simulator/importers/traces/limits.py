@@ -33,9 +33,9 @@ def check_documents(count: int) -> None:
     _check(count, MAX_DOCUMENTS, N_("The file has more than {most:,} JSON documents. Export fewer traces."))
 
 
-def check_spans(count: int, most: int) -> None:
-    """Raise Mistake (413) if `count` spans exceed `most`."""
-    _check(count, most, N_("The file has more than {most:,} spans. Export a shorter time range or fewer traces."))
+def check_spans(count: int, limit: int) -> None:
+    """Raise Mistake (413) if `count` spans exceed `limit`."""
+    _check(count, limit, N_("The file has more than {most:,} spans. Export a shorter time range or fewer traces."))
 
 
 def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
@@ -54,6 +54,6 @@ def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
                                     "exceeds {most:,}. Export fewer traces."))
 
 
-def _check(count: int, most: int, sentence: str) -> None:
-    if count > most:
-        raise Mistake("file", Phrase(sentence, most=most), status=413)
+def _check(count: int, limit: int, sentence: str) -> None:
+    if count > limit:
+        raise Mistake("file", Phrase(sentence, most=limit), status=413)

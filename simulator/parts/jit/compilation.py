@@ -47,12 +47,12 @@ class _CompileResult(Protocol):
 
 def entry_point(unit: Unit) -> Callable[..., Any]:
     """The compiled function, callable from Python with the arguments of the unit's signature."""
-    return machine_code(unit).entry_point
+    return compile_unit(unit).entry_point
 
 
 def address(unit: Unit) -> int:
     """The address of the compiled function, for compiled callers (state_view.py)."""
-    result = machine_code(unit)
+    result = compile_unit(unit)
     return int(result.library.get_pointer_to_function(result.fndesc.llvm_func_name))
 
 
@@ -77,7 +77,7 @@ def _is_cached(unit: Unit) -> bool:
 
 
 @cache
-def machine_code(unit: Unit) -> _CompileResult:
+def compile_unit(unit: Unit) -> _CompileResult:
     """Load a unit from the cache, or compile it. Raises NotCompiled for a slow unit while only quick ones may be compiled."""
     disk_cache = _Cache(unit)
     result: _CompileResult | None = disk_cache.load_overload(unit.signature, cpu_target.target_context)

@@ -25,7 +25,7 @@ from simulator.scenarios.document import ScenarioDocument, bare, configured, par
 DEFAULT_FAULTS = ("crash", "isolate", "partition", "pause")
 """Faults offered in addition to those of the solution, so that a player has to choose."""
 
-GOALS_AT_MOST = 14
+MAX_GOALS = 14
 
 
 def draft(run: Run, who: Who) -> Draft:
@@ -33,7 +33,7 @@ def draft(run: Run, who: Who) -> Draft:
     evidence = evidence_of(run)
     document, facts = evidence.document, evidence.document.facts
     base, free = _base(run, document)
-    goals: list[Goal] = [*bug_goal(document.config), *web_jobs.call(propose_goals, document, evidence.journal, base)][:GOALS_AT_MOST]
+    goals: list[Goal] = [*bug_goal(document.config), *web_jobs.call(propose_goals, document, evidence.journal, base)][:MAX_GOALS]
     applied = {action.kind for action in evidence.journal}
     bugs = sorted(facts.twins.items()) if bug_goal(document.config) else []
     return {

@@ -17,7 +17,7 @@ from simulator.scenarios.content import in_language
 def challenge_json(row: Challenge, who: Who) -> ChallengeJson:
     """A challenge as players see it."""
     document, language = parsed(row), (get_language() or "en").lower()
-    texts = document.told(language)
+    texts = document.localized(language)
     facts = document.facts
     titles = {spec.kind: gettext(spec.title) for spec in facts.actions}
     return {
@@ -32,7 +32,7 @@ def challenge_json(row: Challenge, who: Who) -> ChallengeJson:
 
 def lesson(row: Challenge) -> str:
     """The explanation that is shown once the challenge is solved."""
-    return str(parsed(row).told((get_language() or "en").lower())["lesson"])
+    return str(parsed(row).localized((get_language() or "en").lower())["lesson"])
 
 
 def verdict_json(judgement: Grade, document: ChallengeDocument) -> VerdictJson:
@@ -42,7 +42,7 @@ def verdict_json(judgement: Grade, document: ChallengeDocument) -> VerdictJson:
         "met": judgement.met, "faults": judgement.faults, "untouched": judgement.untouched,
         "findings": [{"about": finding.about, "met": finding.met, "sentence": finding.sentence.say(gettext)}
                      for finding in judgement.findings],
-        "lesson": document.told(language)["lesson"] if judgement.met else "",
+        "lesson": document.localized(language)["lesson"] if judgement.met else "",
     }
 
 

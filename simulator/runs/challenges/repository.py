@@ -107,5 +107,5 @@ def _prove(challenge: ChallengeDocument, solved_by: Run | None) -> None:
 
 
 def _key(document: ChallengeDocument) -> str:
-    stem = slugify(document.told("en")["title"])[:KEY_LENGTH] or "challenge"
+    stem = slugify(document.localized("en")["title"])[:KEY_LENGTH] or "challenge"
     return f"{stem}-{get_random_string(6, 'abcdefghjkmnpqrstuvwxyz23456789')}"

@@ -6,7 +6,7 @@ from simulator.runs.access import Who, can_change
 from simulator.runs.models import Assignment, Challenge, Run, Try
 from simulator.runs.owners.owner_keys import same_owner
 
-BRANCHES_AT_MOST = 20
+MAX_BRANCHES = 20
 """The maximum number of ancestors searched for a run's challenge."""
 
 
@@ -29,7 +29,7 @@ def attempt_of(run: Run) -> Try | None:
     if run.scenario_id is not None or run.comparison_id is not None:
         return None
     key = run.pk
-    for _step in range(BRANCHES_AT_MOST):
+    for _step in range(MAX_BRANCHES):
         found: Try | None = Try.objects.select_related("challenge", "assignment").filter(run=key).first()
         if found:
             return found

@@ -17,7 +17,7 @@ from simulator.runs.owners.owner_keys import of_session
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
 from simulator.runs.told import kept
 
-CHALLENGES_AT_MOST = 50
+MAX_CHALLENGES = 50
 MAX_SUBMISSIONS = 50
 """Per student, for each challenge of an assignment."""
 
@@ -39,8 +39,8 @@ def create_assignment(title: str, challenges: Sequence[Challenge], who: Who, due
     title = " ".join(title.split())
     if not 1 <= len(title) <= 200:
         raise Mistake("title", N_("title must be a string of 1 to 200 characters."))
-    if not 1 <= len(challenges) <= CHALLENGES_AT_MOST:
-        raise Mistake("challenges", Phrase(N_("challenges must be a list of 1 to {most} challenges."), most=CHALLENGES_AT_MOST))
+    if not 1 <= len(challenges) <= MAX_CHALLENGES:
+        raise Mistake("challenges", Phrase(N_("challenges must be a list of 1 to {most} challenges."), most=MAX_CHALLENGES))
     with transaction.atomic():
         assignment = Assignment.objects.create(title=title, due=due, visibility=Visibility.UNLISTED, **who.marks())
         assignment.challenges.set(challenges)

@@ -5,7 +5,7 @@ from hashlib import sha256
 from pathlib import Path
 
 CODE_DIGITS = 6
-BYTES_AT_MOST = 1_000_000
+MAX_BYTES = 1_000_000
 """The number of bytes hashed per file. Hand-written source is smaller."""
 
 
@@ -73,7 +73,7 @@ def _digest(folder: Path, files: list[Path]) -> str:
     for file in files:
         try:
             with file.open("rb") as content:
-                text = content.read(BYTES_AT_MOST)
+                text = content.read(MAX_BYTES)
         except OSError:  # an editor may be replacing the file
             text = b""
         found.update(f"{file.relative_to(folder)} {len(text)}\n".encode() + text)

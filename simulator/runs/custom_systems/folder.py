@@ -20,8 +20,8 @@ from simulator.runs.custom_systems.load_errors import LoadError, distinct_errors
 if TYPE_CHECKING:
     from simulator.scenarios.document import ScenarioDocument
 
-LOADED_AT_MOST = 3
-VERSION_AT_MOST = 8
+MAX_LOADED = 3
+MAX_VERSION_LENGTH = 8
 """The length of the engine version column in the database."""
 
 
@@ -51,7 +51,7 @@ def refresh(path: Path | None = None) -> bool:
         return False
     folder = (path or Path(settings.DISTVIZ_SYSTEMS)).resolve()
     with _lock:
-        for attempt in range(LOADED_AT_MOST):  # retry if a file was saved during loading: the code must match its hash
+        for attempt in range(MAX_LOADED):  # retry if a file was saved during loading: the code must match its hash
             before = _current[0] if _current else Folder(folder)
             stamp = files.stamp(folder)
             if (before.path, before.stamp) == (folder, stamp):
@@ -102,7 +102,7 @@ def file_of(name: str) -> Path | None:
 def engine_of(document: Mapping[str, object]) -> str:
     """The engine version for a scenario, with a source hash appended if it uses a custom system or strategy."""
     name = _custom_module(document)
-    return f"{ENGINE_VERSION}+{_current[0].codes[name]}"[:VERSION_AT_MOST] if name else ENGINE_VERSION
+    return f"{ENGINE_VERSION}+{_current[0].codes[name]}"[:MAX_VERSION_LENGTH] if name else ENGINE_VERSION
 
 
 def check_loadable(document: Mapping[str, object]) -> None:

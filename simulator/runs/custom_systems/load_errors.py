@@ -15,7 +15,7 @@ from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems.files import is_inside, name_of
 from simulator.runs.custom_systems.limits import WatchdogTimeout
 
-TEXT_AT_MOST = 300
+MAX_TEXT_LENGTH = 300
 COMPILED = re.compile(r'File "([^"]+)", line (\d+)')
 """The source location in a Numba error message."""
 
@@ -51,7 +51,7 @@ def locate_error(error: BaseException, folder: Path, sources: dict[str, list[str
 def error_at(folder: Path, path: Path, line: int, message: Phrase, source: list[str] | None = None, module: str = "") -> LoadError:
     """An error at a given line. `source` overrides the file's content, which may have changed since it was loaded."""
     lines = source if source is not None else _lines(path)
-    text = lines[line - 1].strip()[:TEXT_AT_MOST] if 0 < line <= len(lines) else ""
+    text = lines[line - 1].strip()[:MAX_TEXT_LENGTH] if 0 < line <= len(lines) else ""
     return LoadError(module or name_of(path), str(path.relative_to(folder)), line, text, message)
 
 
@@ -67,7 +67,7 @@ def error_message(error: BaseException) -> Phrase:
         return Phrase(error.template, **error.values)
     if isinstance(error, WatchdogTimeout):
         return Phrase(N_("Stopped after {seconds} s. Check for an infinite loop."), seconds=f"{error.seconds:g}")
-    text = " ".join(str(error).split())[:TEXT_AT_MOST]
+    text = " ".join(str(error).split())[:MAX_TEXT_LENGTH]
     return Phrase("{error}.", error=f"{type(error).__name__}: {text}".rstrip(".: "))
 
 

@@ -13,7 +13,7 @@ from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
 from simulator.scenarios.library import builtin
 
 DURATION_S = 10
-KEY_AT_MOST = 80
+MAX_KEY_LENGTH = 80
 
 
 def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str, ScenarioDocument], dict[str, LoadError]]:

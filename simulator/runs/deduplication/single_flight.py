@@ -21,22 +21,22 @@ class SingleFlight(Generic[K, T]):
         """The keys that are cached or in flight."""
         return iter(list(self._results))
 
-    def answer(self, key: K, make: Callable[[], T]) -> T:
+    def do(self, key: K, make: Callable[[], T]) -> T:
         """The result for `key`: cached, in flight in another thread, or computed by `make`."""
         with self._lock:
-            answer = self._results.get(key)
-            first = answer is None
-            if answer is None:
-                answer = self._results[key] = Future()
+            future = self._results.get(key)
+            first = future is None
+            if future is None:
+                future = self._results[key] = Future()
                 if len(self._results) > self._most:
                     del self._results[next(iter(self._results))]
         if first:
-            self._make(key, answer, make)
-        return answer.result()
+            self._make(key, future, make)
+        return future.result()
 
-    def _make(self, key: K, answer: "Future[T]", make: Callable[[], T]) -> None:
+    def _make(self, key: K, future: "Future[T]", make: Callable[[], T]) -> None:
         try:
-            answer.set_result(make())
+            future.set_result(make())
         except BaseException as error:  # re-raised in every waiting thread
             self._results.pop(key, None)
-            answer.set_exception(error)
+            future.set_exception(error)

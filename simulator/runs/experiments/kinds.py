@@ -41,7 +41,7 @@ class ExperimentKind(Protocol):
 
     # Presentation
 
-    def answer(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
+    def conclusion(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
         """The result of a grid with at least two seeds in every cell, and its headline for each metric."""
 
     def assumptions(self, row: Experiment, document: ScenarioDocument) -> list[Phrase]:

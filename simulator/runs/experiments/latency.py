@@ -53,7 +53,7 @@ class LatencyExperiment:
         """Rates, stability, and the percentiles of the merged histogram."""
         return cell_facts(cell.records, tail)
 
-    def answer(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
+    def conclusion(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
         """The highest load served and the paired latency differences."""
         cells: list[dict[str, object]] = []
 
@@ -62,8 +62,8 @@ class LatencyExperiment:
                 cells.append({"facts": cell["facts"]})  # the records of all cells would not fit in memory
                 yield cell
 
-        answer = findings.answer(document, row.plan, read_cells())
-        return answer, {measure: findings.sentence(document, row.plan, answer, cells, measure) for measure in MEASURES}
+        conclusion = findings.answer(document, row.plan, read_cells())
+        return conclusion, {measure: findings.sentence(document, row.plan, conclusion, cells, measure) for measure in MEASURES}
 
     def assumptions(self, row: Experiment, document: ScenarioDocument) -> list[Phrase]:
         """The assumptions about warm-up, stability and percentiles."""

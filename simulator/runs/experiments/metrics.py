@@ -41,9 +41,9 @@ class MetricExperiment:
         """The estimate of each metric, and the violations."""
         return metric_replication.facts(document, cell.records)
 
-    def answer(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
+    def conclusion(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
         """The ranking of the configurations on each metric."""
-        return ranking.answer(document, row.plan, row.cells.order_by("number").values("facts", "records").iterator(10))
+        return ranking.conclusion(document, row.plan, row.cells.order_by("number").values("facts", "records").iterator(10))
 
     def assumptions(self, row: Experiment, document: ScenarioDocument) -> list[Phrase]:
         """The assumptions about missing values, violations and ranking."""

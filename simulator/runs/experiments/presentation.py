@@ -100,7 +100,7 @@ def answer_json(row: Experiment, document: ScenarioDocument) -> dict | None:
     if row.done > SMALL_REPLICATIONS or cells > SMALL_CELLS:
         found = web_jobs.shared(_answers, (row.pk, row.stamp), _answer, row)
     else:
-        found = _answers.answer((row.pk, row.stamp), partial(_answer, row))
+        found = _answers.do((row.pk, row.stamp), partial(_answer, row))
     if found is None:
         return None
     sentences = {measure: sentence.say(gettext) for measure, sentence in found[1].items()}
@@ -113,7 +113,7 @@ def _answer(row: Experiment) -> tuple | None:
     if any(cell["facts"] is None or cell["facts"]["done"] < 2 for cell in cells):
         return None
     document = parse(row.document)
-    return kind_of(document).answer(row, document)
+    return kind_of(document).conclusion(row, document)
 
 
 def _sized(row: Experiment, document: ScenarioDocument) -> dict:

@@ -6,12 +6,12 @@ from django.db.models import Model, Q, QuerySet
 
 Row = TypeVar("Row", bound=Model)
 LANGUAGES = ("en", "zh-hans")
-WORDS_AT_MOST = 10
+MAX_WORDS = 10
 
 
 def matching(rows: QuerySet[Row], words: str, *others: str, title: str = "document__title") -> QuerySet[Row]:
     """The rows that contain each of the `words` in their title or in one of the text fields `others`."""
-    for word in words.replace("\0", "").split()[:WORDS_AT_MOST]:
+    for word in words.replace("\0", "").split()[:MAX_WORDS]:
         rows = rows.filter(_titled(title, word) | Q(*(_contains(field, word) for field in others), _connector=Q.OR))
     return rows
 

@@ -30,7 +30,7 @@ RESULT = "result"
 ERROR = "error"
 ITEM = "item"
 NOTE = "note"
-QUESTION = "question"
+REQUEST = "question"
 
 _parent: list[Connection] = []
 
@@ -57,11 +57,11 @@ def notify(note: object) -> None:
         _parent[0].send((NOTE, note))
 
 
-def ask(question: object) -> object:
-    """Send a question to the parent and wait for the reply. Returns None outside a job process."""
+def request(message: object) -> object:
+    """Send a message to the parent and wait for the reply. Returns None outside a job process."""
     if not _parent:
         return None
-    _parent[0].send((QUESTION, question))
+    _parent[0].send((REQUEST, message))
     return _parent[0].recv()
 
 

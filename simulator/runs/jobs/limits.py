@@ -15,7 +15,7 @@ from simulator.runs import Phrase
 MB = 1024 * 1024
 
 LEAST_HEADROOM = 64 * MB
-"""What a job may allocate if the limit is below the size of the interpreter itself."""
+"""The minimum memory a job may allocate, even if the interpreter alone exceeds the limit."""
 
 PROC = Path("/proc")
 

@@ -52,9 +52,9 @@ def holding(lease: Lease) -> Iterator[None]:
     except MemoryError:
         raise  # the process exits
     except BaseException:
-        child.ask(None)
+        child.request(None)
         raise
-    child.ask(None)
+    child.request(None)
 
 
 def on_limit(end: Callable[[Phrase], None], too_long: Phrase) -> None:
@@ -69,4 +69,4 @@ def unsaved(save: Callable[[], object] | None) -> None:
 
 def reserve_slot() -> bool:
     """Take a slot for a long job; False if all are taken."""
-    return child.ask(SlotWanted()) is not False
+    return child.request(SlotWanted()) is not False

@@ -10,7 +10,7 @@ from simulator.runs.jobs.process import TICK_S, JobProcess
 
 POOL_SIZE = 4
 
-IDLE_AT_MOST = 1
+MAX_IDLE = 1
 """The number of idle processes kept between jobs."""
 
 NICENESS = 10
@@ -76,7 +76,7 @@ class ProcessPool:
             self._holding.remove(claim)
             if process is not None and process.ready:
                 self._idle.append(process)
-            surplus = self._idle.pop(0) if len(self._idle) > IDLE_AT_MOST + len(self._waiting) else None
+            surplus = self._idle.pop(0) if len(self._idle) > MAX_IDLE + len(self._waiting) else None
             self._changed.notify_all()
         if surplus is not None:
             surplus.stop()

@@ -113,7 +113,7 @@ class JobProcess:
                 self.stop()
 
     def reply(self, value: object) -> None:
-        """Answer the job's QUESTION."""
+        """Answer the job's REQUEST."""
         with suppress(ConnectionError):
             self._channel.send(value)
 

@@ -104,7 +104,7 @@ class Supervisor:
                     self._note(value)
                 elif isinstance(value, SlotWanted):
                     self._process.reply(self._slot.take())
-                elif kind == child.QUESTION:
+                elif kind == child.REQUEST:
                     self._lease = None
                     self._process.reply(None)
 

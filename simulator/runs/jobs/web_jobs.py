@@ -106,7 +106,7 @@ def shared(results: SingleFlight[K, T], key: K, function: Callable[..., T], *arg
     """Single-flight `call`. If the client that started the job disconnects, another waiting client restarts it."""
     while True:
         try:
-            return results.answer(key, lambda: call(function, *arguments))
+            return results.do(key, lambda: call(function, *arguments))
         except ClientGone:
             client = current()
             if client is not None and client.gone:

@@ -27,7 +27,7 @@ CODE_LENGTH = 6
 TTL_MS = 600_000
 """A lesson expires this long after the teacher's last update."""
 
-FOLLOWERS_AT_MOST = 500
+MAX_FOLLOWERS = 500
 SEAT_S = 30
 """A follower without a heartbeat for this long is no longer counted."""
 
@@ -137,9 +137,9 @@ def mark_present(code: str, seats: Iterable[str]) -> int:
 
 def join(code: str, seat: str) -> None:
     """Add a follower. Raises Mistake if the lesson is full."""
-    if mark_present(code, [seat]) > FOLLOWERS_AT_MOST:
+    if mark_present(code, [seat]) > MAX_FOLLOWERS:
         leave(code, seat)
-        raise Mistake("seat", Phrase(N_("This lesson is full: the limit is {most} participants."), most=FOLLOWERS_AT_MOST), status=429)
+        raise Mistake("seat", Phrase(N_("This lesson is full: the limit is {most} participants."), most=MAX_FOLLOWERS), status=429)
 
 
 @fail_fast

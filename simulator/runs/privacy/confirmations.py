@@ -15,7 +15,7 @@ from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.privacy.private_sources import recording_keys, with_parts
 from simulator.runs.told import in_language
 
-NAMED_AT_MOST = 5
+MAX_NAMED = 5
 VISIBILITY_ORDER = [Visibility.PRIVATE, Visibility.UNLISTED, Visibility.PUBLIC]
 
 
@@ -92,8 +92,8 @@ def _named(items: Iterable[Run | Experiment], who: Who) -> str:
     """The titles that `who` may see, and the number of remaining objects."""
     counts = Counter(in_language(item.document["title"]) if can_see(who, item) else "" for item in items)
     hidden = counts.pop("", 0)
-    shown = [title if count == 1 else f"{title} × {count}" for title, count in counts.most_common(NAMED_AT_MOST)]
-    more = hidden + sum(count for _title, count in counts.most_common()[NAMED_AT_MOST:])
+    shown = [title if count == 1 else f"{title} × {count}" for title, count in counts.most_common(MAX_NAMED)]
+    more = hidden + sum(count for _title, count in counts.most_common()[MAX_NAMED:])
     return ", ".join([*shown, *([f"+{more}"] if more else [])])
 
 

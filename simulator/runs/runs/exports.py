@@ -14,7 +14,7 @@ from simulator.runs import Mistake, Phrase, codec
 from simulator.runs.access import Who, needs_create
 from simulator.runs.privacy.redaction import redacted_run
 from simulator.runs.models import Recording, Run, State
-from simulator.runs.custom_systems.folder import VERSION_AT_MOST, engine_of
+from simulator.runs.custom_systems.folder import MAX_VERSION_LENGTH, engine_of
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.owners.quota import needs_quota
@@ -100,7 +100,7 @@ def check_document(document: dict) -> dict:
 
 def _known_engine(version: object) -> bool:
     """Whether this or an earlier distviz had an engine of this version; code of somebody's own may stand behind it (6+1f0c9a)."""
-    if not isinstance(version, str) or len(version) > VERSION_AT_MOST:
+    if not isinstance(version, str) or len(version) > MAX_VERSION_LENGTH:
         return False
     engine, plus, code = version.partition("+")
     return engine.isascii() and engine.isdecimal() and int(engine) <= int(ENGINE_VERSION) and (not plus or code.isalnum())

@@ -1,4 +1,4 @@
-"""Runs that have turned out to be long wait for a slot (jobs/slots.py), in an order that is fair between people."""
+"""Long runs wait for a slot (jobs/slots.py), in an order that is fair between users."""
 
 from collections import Counter
 from uuid import UUID

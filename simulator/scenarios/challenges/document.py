@@ -31,7 +31,7 @@ from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.wants import one_of
 
 FORMAT = "distviz-challenge/1"
-HINTS_AT_MOST = 6
+MAX_HINTS = 6
 
 
 class Attempt(Part):
@@ -73,7 +73,7 @@ class ChallengeDocument(Part):
     text: Prose | Proses = ""
     level: int = Field(default=1, ge=1, le=3)
     order: int = Field(default=1000, ge=0, le=1000)
-    hints: list[Sentence | Sentences] = Field(default_factory=list, max_length=HINTS_AT_MOST)
+    hints: list[Sentence | Sentences] = Field(default_factory=list, max_length=MAX_HINTS)
     lesson: Prose | Proses = ""
     scenario: str | dict[str, object]
     rules: Rules = Field(default_factory=Rules)
@@ -96,7 +96,7 @@ class ChallengeDocument(Part):
         """The JSON that `parse` turns into an equal challenge."""
         return self.model_dump(mode="json", by_alias=True, exclude_none=True) | {"scenario": self._played.document()}
 
-    def told(self, language: str) -> ChallengeTexts:
+    def localized(self, language: str) -> ChallengeTexts:
         """The title, text, lesson and hints in `language`."""
         return {"title": in_language(self.title, language), "text": in_language(self.text, language),
                 "lesson": in_language(self.lesson, language), "hints": [in_language(hint, language) for hint in self.hints]}

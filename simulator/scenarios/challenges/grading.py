@@ -14,7 +14,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import expected_work
 
-EVENTS_AT_MOST = {"actors": 400_000, "traffic": 2_000_000}
+MAX_EVENTS = {"actors": 400_000, "traffic": 2_000_000}
 """Size limit, by kernel, for a solution that is run while the user waits."""
 
 
@@ -56,7 +56,7 @@ def validate_solution(challenge: ChallengeDocument, solution: bool = True) -> No
 
 def require_short_run(document: ScenarioDocument, journal: Iterable[Action] = ()) -> None:
     """Raise Mistake (413) if running `document` with these actions would take too long for a waiting user."""
-    if expected_work(document, [*document.deeds(), *journal], {}) > EVENTS_AT_MOST[document.facts.kernel]:
+    if expected_work(document, [*document.deeds(), *journal], {}) > MAX_EVENTS[document.facts.kernel]:
         raise Mistake("scenario.duration_s", N_("This run is too long to check here. Reduce duration_s or the load."), status=413)
 
 

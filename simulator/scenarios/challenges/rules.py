@@ -14,7 +14,7 @@ from simulator.scenarios.content import Part
 from simulator.scenarios.document import ScenarioDocument, configured
 from simulator.scenarios.mistake import Mistake, Phrase
 
-FAULTS_AT_MOST = 50
+MAX_FAULTS = 50
 REPAIRS = ("heal", "include", "mend", "restart", "restore_rack", "resume", "undrain")
 """Action kinds that do not count as faults. Client requests do not count either."""
 
@@ -30,7 +30,7 @@ class Rules(Part):
     """
 
     actions: list[Annotated[str, Field(max_length=50)]] = Field(default_factory=list, max_length=60)
-    faults: int = Field(default=0, ge=0, le=FAULTS_AT_MOST)
+    faults: int = Field(default=0, ge=0, le=MAX_FAULTS)
     until_s: float | None = Field(default=None, gt=0)
     options: list[EditableOption] = Field(default_factory=list, max_length=12)
 

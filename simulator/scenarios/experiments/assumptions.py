@@ -1,7 +1,7 @@
 """What an Experiment takes for granted, a sentence each, so that whoever reads its table knows what it means."""
 
 from simulator.engine.words import N_
-from simulator.judges.service import FAILURES_AT_MOST
+from simulator.judges.service import MAX_ERROR_RATE
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.plan import all_pairs, compared_axis, load_axis, needs_pilot, settles
 from simulator.scenarios.experiments.replication import LEAST_SHARE, LEAST_SHARE_OF_LOSS
@@ -85,7 +85,7 @@ def _pairing(document: ScenarioDocument, plan: dict) -> tuple[str, ...]:
 
 def _served(document: ScenarioDocument, plan: dict) -> Phrase:
     objective = objective_of(document, plan)
-    return Phrase(SERVED, most=f"{100 * (objective.failure_share if objective else FAILURES_AT_MOST):.6g}")
+    return Phrase(SERVED, most=f"{100 * (objective.failure_share if objective else MAX_ERROR_RATE):.6g}")
 
 
 def _intervals(document: ScenarioDocument) -> list[Phrase]:

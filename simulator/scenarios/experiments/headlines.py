@@ -11,7 +11,7 @@ from simulator.scenarios.mistake import Phrase
 MEASURES: dict[LatencyMetric, str] = {"p99_ms": N_("p99 latency"), "mean_ms": N_("mean latency")}
 """The metrics that a headline can be about. The chart starts with the first."""
 
-NAMED_AT_MOST = 3
+MAX_NAMED = 3
 
 THEN, AND = N_("{this} {that}"), N_("{this}, {that}")
 """Templates that join two sentences, and two names."""
@@ -74,7 +74,7 @@ def listed(names: Sequence[Phrase]) -> Phrase:
     """Format names as "A, B and C". A long list is cut off with a count of the rest."""
     if len(names) == 1:
         return names[0]
-    shown, more = names[:NAMED_AT_MOST], len(names) - NAMED_AT_MOST
+    shown, more = names[:MAX_NAMED], len(names) - MAX_NAMED
     if more > 0:
         return Phrase(N_("{names} and {count} more"), names=joined(shown, AND), count=more)
     return Phrase(N_("{names} and {last}"), names=joined(shown[:-1], AND), last=shown[-1])

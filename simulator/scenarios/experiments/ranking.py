@@ -8,7 +8,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import metric_replication
 from simulator.scenarios.experiments.axes import label_of, setting_of, unit_of
-from simulator.scenarios.experiments.headlines import NAMED_AT_MOST, joined, listed
+from simulator.scenarios.experiments.headlines import MAX_NAMED, joined, listed
 from simulator.scenarios.experiments.pairs import PackedColumn, Pair, diffs, lines, pairs_of
 from simulator.scenarios.experiments.plan import all_pairs, compared_axis
 from simulator.scenarios.experiments.results import (
@@ -58,7 +58,7 @@ class PackedCell(NamedTuple):
     columns: dict[str, PackedColumn]
 
 
-def answer(document: ScenarioDocument, plan: Plan, stored: Iterable[MetricCell]) -> tuple[MetricAnswer, dict[str, Phrase]]:
+def conclusion(document: ScenarioDocument, plan: Plan, stored: Iterable[MetricCell]) -> tuple[MetricAnswer, dict[str, Phrase]]:
     """The result of a grid and its summary for each metric, from all its cells in order."""
     cells, compare_all = [_packed(cell) for cell in stored], all_pairs(document, plan)
     compared, metrics = compared_axis(document, plan), metric_replication.metrics(document, [cell.facts for cell in cells])
@@ -141,14 +141,14 @@ def _ranking_sentences(metric: Metric, points: Sequence[MetricPoint], places: Se
     for number, point in enumerate(points):
         by_ranking.setdefault(tuple(map(frozenset, point["ranks"][key].values())), []).append(number)
     groups, sentences = list(by_ranking.values()), []
-    for group in groups[:NAMED_AT_MOST]:
+    for group in groups[:MAX_NAMED]:
         if len(groups) > 1:
             subject = Phrase(AT, metric=title, places=_listed([places[number] for number in group]))
         else:
             subject = Phrase(EVERYWHERE, metric=title, count=len(points)) if len(points) > 1 else title
         point = points[group[0]]
         sentences += _verdict(metric, subject, point["ranks"][key], names if len(group) > 1 else _with_means(metric, point, names, cells))
-    omitted = sum(map(len, groups[NAMED_AT_MOST:]))
+    omitted = sum(map(len, groups[MAX_NAMED:]))
     return [*sentences, Phrase(ELSEWHERE, count=omitted)] if omitted else sentences
 
 

@@ -7,7 +7,7 @@ from simulator.judges import objective as objectives
 from simulator.judges import service
 from simulator.judges.messages import slo_with_messages, with_messages
 from simulator.judges.objective import Objective, RequestCounts, SloResult
-from simulator.judges.service import FAILURES_AT_MOST, LoadVerdict, Users
+from simulator.judges.service import MAX_ERROR_RATE, LoadVerdict, Users
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.results import LatencyFacts, Plan
 
@@ -19,7 +19,7 @@ def objective_of(document: ScenarioDocument, plan: Plan) -> Objective | None:
         return document.objective
     max_error_rate = sizing.get("failure_share")
     return Objective(percentile=float(sizing["percentile"]), below_ms=float(sizing["below_ms"]),
-                     failure_share=FAILURES_AT_MOST if max_error_rate is None else float(max_error_rate))
+                     failure_share=MAX_ERROR_RATE if max_error_rate is None else float(max_error_rate))
 
 
 def _request_counts(facts: LatencyFacts) -> tuple[int, int]:
@@ -34,7 +34,7 @@ def served(facts: LatencyFacts | None, objective: Objective | None) -> LoadVerdi
     """Whether the load was served. None before the first seed."""
     if not facts or facts["stable"] is None:
         return None
-    max_error_rate = objective.failure_share if objective else FAILURES_AT_MOST
+    max_error_rate = objective.failure_share if objective else MAX_ERROR_RATE
     succeeded, failed = _request_counts(facts)
     requests = service.judge(facts["stable"], succeeded, failed, max_error_rate, unfinished=facts["requests"] - succeeded - failed)
     return with_messages(service.with_users(requests, _users(facts), max_error_rate), facts.get("messages", {}), max_error_rate,

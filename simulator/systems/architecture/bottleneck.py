@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from simulator.systems.architecture.failures import ASYNCHRONOUS, FAILING, FAILURES_AT_LEAST, Failures, Origin
+from simulator.systems.architecture.failures import ASYNCHRONOUS, FAILING, MIN_FAILURES, Failures, Origin
 from simulator.systems.architecture.usage import POOLS, Call, Usage
 
 RESOURCES = ("cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down",
@@ -21,7 +21,7 @@ FAULTS = ("paused", "unreachable", "down")
 SATURATED = 0.95
 MATERIAL = 0.1
 """The share of a pool that another component must hold to be a possible cause."""
-STANDING = 0.01
+TIE_BREAK_WEIGHT = 0.01
 """The weight of a queue that does not grow, or of calls that would only be queued elsewhere: enough to break a tie."""
 WASTING = 1.5
 """The rank of a component that is slow or returns errors: above any utilisation, below a fault."""
@@ -103,28 +103,28 @@ class Diagnosis:
         return self._described([symptom for symptom in symptoms if symptom.cause.component == chosen])
 
     def _symptoms(self, component_id: int, grows: bool) -> Iterator[Symptom]:
-        used, weight = self._components[component_id], STANDING if component_id in self._optional else 1.0
+        used, weight = self._components[component_id], TIE_BREAK_WEIGHT if component_id in self._optional else 1.0
         if used.kind == "clients":
             return
         if fault := self._fault(component_id):
             unserved = max(0, used.calls - used.ended * (fault.resource != "down"))
             yield Symptom(component_id, fault, used.waiting + used.paused + weight * unserved)
             return
-        if used.deferred and used.kind != "queue" and (grows or (used.kind == "gateway" and used.deferred >= FAILURES_AT_LEAST)):
+        if used.deferred and used.kind != "queue" and (grows or (used.kind == "gateway" and used.deferred >= MIN_FAILURES)):
             yield Symptom(component_id, self._behind_held_calls(component_id), used.deferred + used.throttled)
             return
         cores, pool, in_pool = used.cores, used.pool, used.waiting > 0 and used.pool.growth + used.deferred > used.cores.growth
         if (cores.utilisation >= SATURATED and cores.queued >= 1) or (grows and not in_pool):
             yield Symptom(component_id, Cause(cores.utilisation, component_id, "cores"),
-                          max(0, cores.growth) + STANDING * cores.queued + used.expired)
+                          max(0, cores.growth) + TIE_BREAK_WEIGHT * cores.queued + used.expired)
         is_full = max(pool.utilisation, used.account) >= SATURATED and pool.queued >= 1
-        redelivers = used.kind == "queue" and used.deferred >= FAILURES_AT_LEAST
+        redelivers = used.kind == "queue" and used.deferred >= MIN_FAILURES
         is_blocked = in_pool and self._behind_pool(component_id, frozenset()).resource in FAULTS
         if is_full or redelivers or is_blocked or _refuses(used, used.rejected) or (grows and in_pool and not _scales(used)):
-            excess = max(0, pool.growth) + STANDING * pool.queued + weight * used.rejected + used.deferred + used.expired * is_full
+            excess = max(0, pool.growth) + TIE_BREAK_WEIGHT * pool.queued + weight * used.rejected + used.deferred + used.expired * is_full
             yield Symptom(component_id, self._behind_pool(component_id, frozenset()), excess)
         elif _scales(used):
-            yield Symptom(component_id, Cause(1.0, component_id, "scaling"), max(0, pool.growth) + STANDING * pool.queued)
+            yield Symptom(component_id, Cause(1.0, component_id, "scaling"), max(0, pool.growth) + TIE_BREAK_WEIGHT * pool.queued)
         if _refuses(used, used.throttled):
             yield Symptom(component_id, Cause(1.0, component_id, _throttle(used)), weight * used.throttled)
 
@@ -133,7 +133,7 @@ class Diagnosis:
         lost: dict[Cause, float] = {}
         for call, origin in self._origins.items():
             count = min(max(call.timeouts, call.failures), self._failed)
-            if origin.resource != "errors" and count >= max(FAILURES_AT_LEAST, FAILING * call.ended):
+            if origin.resource != "errors" and count >= max(MIN_FAILURES, FAILING * call.ended):
                 cause = Cause(WASTING, origin.component, origin.resource)
                 lost[cause] = max(lost.get(cause, 0.0), count)
         return [Symptom(cause.component, cause, count) for cause, count in lost.items()]
@@ -231,11 +231,11 @@ class Diagnosis:
         return self._shares[source, target]
 
     def _gain(self, cause: int, excess: float, causes: Collection[int]) -> float:
-        """How many of `excess` further calls, served by `cause`, would find room at the components that it waits for, or that follow it."""
+        """How many of `excess` extra calls to `cause` would succeed, given the spare capacity of the components downstream."""
         if self._fault(cause) or self._components[cause].kind == "queue":
             return excess
         if any(self._follows(other, cause) for other in causes if self._net_saturated(other)):
-            return STANDING * excess
+            return TIE_BREAK_WEIGHT * excess
         gain, served = excess, _served(self._components[cause])
         for number, other in enumerate(self._components):
             if number != cause and (visits := self._share(cause, number) * other.calls / served):
@@ -243,7 +243,7 @@ class Diagnosis:
                 utilisation = 1.0 if self._fault(number) else max(other.cores.utilisation, pool, 1e-9)
                 spare = _served(other) * (1.0 / utilisation - 1.0)
                 gain = min(gain, excess - max(0.0, excess * visits - spare) / max(1.0, visits))
-        return max(gain, STANDING * excess)
+        return max(gain, TIE_BREAK_WEIGHT * excess)
 
     def _net_saturated(self, component_id: int) -> bool:
         return max(self._components[component_id].cores.utilisation, self._net_utilisation(component_id)) >= SATURATED
@@ -296,7 +296,7 @@ def _served(used: Usage) -> int:
 
 
 def _refuses(used: Usage, count: int) -> bool:
-    return count >= max(FAILURES_AT_LEAST, FAILING * used.honest)
+    return count >= max(MIN_FAILURES, FAILING * used.honest)
 
 
 def _refused_share(used: Usage) -> float:

@@ -11,7 +11,7 @@ from simulator.systems.architecture.usage import Call, Usage
 
 ASYNCHRONOUS = ("queue", "store")
 """The callers of these components do not wait for the calls that they make in turn."""
-FAILING, FAILURES_AT_LEAST = 0.01, 3
+FAILING, MIN_FAILURES = 0.01, 3
 """From this share and count on, failed or refused calls need an explanation."""
 
 
@@ -32,7 +32,7 @@ class Failures:
 
     def origin(self, call: Call) -> Origin | None:
         """The origin of the timeouts and errors on a link; None if they are few, or due to saturation or a fault."""
-        is_failing = max(call.timeouts, call.failures) >= max(FAILURES_AT_LEAST, FAILING * call.ended)
+        is_failing = max(call.timeouts, call.failures) >= max(MIN_FAILURES, FAILING * call.ended)
         return self._origin(call, frozenset()) if is_failing else None
 
     def _origin(self, call: Call, visited: frozenset[int]) -> Origin | None:

@@ -6,7 +6,7 @@ from math import sqrt
 import numpy as np
 
 from simulator.judges.messages import Messages
-from simulator.judges.service import HANGING_AT_LEAST
+from simulator.judges.service import MIN_HANGING
 from simulator.parts.jit.tables import Ints, Table
 from simulator.systems.architecture.backlog import Backlog, open_messages
 from simulator.systems.architecture.failures import ASYNCHRONOUS
@@ -52,9 +52,9 @@ def measured_messages(run: Run, backlog: Backlog, growing: Collection[int]) -> d
         left, overdue = int(pending_by_node[instances].sum()), int(overdue_by_node[instances].sum())
         if part.kind == "queue":
             queued = int(backlog.total[np.isin(nodes["component"], _downstream(run, number))].sum())
-            overdue = max(left_over(min(left, queued), processed + failed + left), overdue * (overdue >= HANGING_AT_LEAST or not processed))
+            overdue = max(left_over(min(left, queued), processed + failed + left), overdue * (overdue >= MIN_HANGING or not processed))
             results[part.name] = list(Messages(processed, failed, left, overdue, int(number in growing)))
-        elif overdue >= HANGING_AT_LEAST:
+        elif overdue >= MIN_HANGING:
             results[part.name] = list(Messages(processed, 0, left, overdue, 0))
     return results
 
@@ -70,4 +70,4 @@ def _downstream(run: Run, queue: int) -> list[int]:
 
 def left_over(queued: int, count: int) -> int:
     """The requests or messages, of `count`, that are still queued at the end, if they are too many to call the load served; else 0."""
-    return queued if queued >= max(HANGING_AT_LEAST, sqrt(LEFT_SQUARED * count), LEFT_SHARE * count) else 0
+    return queued if queued >= max(MIN_HANGING, sqrt(LEFT_SQUARED * count), LEFT_SHARE * count) else 0

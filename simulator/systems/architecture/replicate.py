@@ -91,7 +91,7 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
         scalars["users"] = list(users)
     if order.objective is not None:
         slo = account(requests, order.objective, missed, latencies)
-        scalars |= {"asked": slo.asked, "timely": slo.timely}
+        scalars |= {"asked": slo.total, "timely": slo.timely}
     failures = {OUTCOME_NAMES[outcome]: int(requests.outcomes[outcome]) for outcome in FAILURES}
     return Replication(scalars, failures, _extras(run, requests, now, before, utilisations), stability.stable, stability.template,
                        stability.params, latencies.rows, latencies.shortest, latencies.longest, times, levels)

@@ -259,7 +259,7 @@ class Architecture:
         self.recording.drain()
         return summary(self)
 
-    def standing(self) -> tuple[int, int]:
+    def open_and_failed(self) -> tuple[int, int]:
         """(requests that wait for a response, requests that have failed so far)."""
         return int(self.cells.in_system), int(self.state.outcomes[:, Outcome.OK + 1:].sum())
 

@@ -70,7 +70,7 @@ def _stalling(run: Run, work: Unfinished) -> list[int]:
     is_affected = is_stalled | (work.backlog.threads > 0)
     queued, earlier = work.backlog.total[is_affected].sum(), lengths[0, is_affected].sum()
     components: list[int] = np.unique(run.state.nodes["component"][is_stalled]).tolist()
-    return components if 3 * (queued - earlier) >= queued >= 2 * service.HANGING_AT_LEAST else []
+    return components if 3 * (queued - earlier) >= queued >= 2 * service.MIN_HANGING else []
 
 
 def _departure_ns(run: Run, backlog: Backlog) -> Floats:

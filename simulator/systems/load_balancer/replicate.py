@@ -26,7 +26,7 @@ def replicate(config, seed: int, order: Order) -> Replication:
     config = _uncounted(config)
     known = series.restart_series(config, seed, order)
     if known:
-        return series.play(known, order)
+        return series.run_replication(known, order)
     step = max(1, order.duration_ns // order.samples)
     run = LoadBalancer(config, seed, Plan(order.duration_ns, order.duration_ns, step), order.inputs, {"warm_up_ns": order.warm_ns},
                        keep=False)
@@ -36,7 +36,7 @@ def replicate(config, seed: int, order: Order) -> Replication:
     stops = _stops(order.duration_ns, order.warm_ns, step)
     grace_ns, run.grace_ns = run.grace_ns, 0  # _measured() does the graceful stop
     if run.undisturbed and not order.actions and not run.interpreted and not grace_ns:
-        return series.play(series.new_series(run, stops, order), order)
+        return series.run_replication(series.new_series(run, stops, order), order)
     levels, before = _disturbed(run, stops, order)
     if order.levels_only:
         found = Replication({}, {}, {}, True, "", {}, NOTHING, 0, 0, stops, levels)

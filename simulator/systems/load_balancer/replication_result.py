@@ -58,7 +58,7 @@ def _scalars(measured: Measured, times: NDArray[np.int64], levels: NDArray[np.in
         "utilisation": measured.utilisation, "server_hours": measured.server_ns / HOUR_NS,
         "worst_ns": int(times[worst]), "worst_in_system": int(levels[worst]), "unanswered": measured.unanswered,
     }
-    return scalars | {"asked": measured.account.asked, "timely": measured.account.timely} if measured.account else scalars
+    return scalars | {"asked": measured.account.total, "timely": measured.account.timely} if measured.account else scalars
 
 
 def _extras(measured: Measured) -> dict[str, float]:

@@ -17,7 +17,7 @@ from simulator.parts.load.histogram import BUCKETS
 from simulator.systems.load_balancer import measurement as index
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.judgement import account, departure_ns, verdict
-from simulator.systems.load_balancer.kernel.machine_code import compiled_measure
+from simulator.systems.load_balancer.kernel.compiled_kernel import compiled_measure
 from simulator.systems.load_balancer.kernel.workspace import release
 from simulator.systems.load_balancer.layout import OK, State
 from simulator.systems.load_balancer.offered import impossible
@@ -70,7 +70,7 @@ def _timing(order: Order) -> tuple[int, ...]:
     return order.duration_ns, order.warm_ns, order.samples
 
 
-def play(series: Series, order: Order) -> Replication:
+def run_replication(series: Series, order: Order) -> Replication:
     """Run the replication that `series.run` has been set up for."""
     run, stops, warm = series.run, series.stops, series.warm
     run.objective = order.objective

@@ -18,9 +18,9 @@ from simulator.systems.load_balancer.actions import ACTIONS, BY_KIND, CLOSED_RAT
 from simulator.systems.load_balancer.actions.autoscaler import EVERY_NS, Autoscaler
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests, recorded_keys
 from simulator.systems.load_balancer.judgement import take_account
-from simulator.systems.load_balancer.kernel import balancer_arrays, initial_state as states, interpretation, machine_code as machine
+from simulator.systems.load_balancer.kernel import balancer_arrays, compiled_kernel, initial_state as states, interpretation
 from simulator.systems.load_balancer.kernel.event_loop import EVENTS_AT_ONCE
-from simulator.systems.load_balancer.kernel.workspace import addresses, machine_code
+from simulator.systems.load_balancer.kernel.workspace import addresses, load_kernel
 from simulator.systems.load_balancer.layout import (
     CHANGED, DISCIPLINES, FINISHED, HEAP_FULL, OK, OUTCOMES, POOL_FULL, ROWS_AT_ONCE, TABLE_STALE, TOTAL, State,
 )
@@ -63,7 +63,7 @@ class LoadBalancer:
         self.expected = expected_requests(config, cut.duration_ns, inputs)
         self._seen = None
         self._standstill = StandstillDetector(int(self.state.rules["closed"][0]))
-        self.choose_kernel(machine_code)
+        self.choose_kernel(load_kernel)
         self.build_table()
         self.shown: dict[int, tuple[str, float, bool]] = {}  # of each server, as the Trace says it stands
         self.told: dict[int, str] = {}  # the state of each balancer, as the Trace says
@@ -269,7 +269,7 @@ class LoadBalancer:
         self.drain_rows()
         return summary(self)
 
-    def standing(self) -> tuple[int, int]:
+    def open_and_failed(self) -> tuple[int, int]:
         """(requests that wait for their answer, requests that have failed so far)."""
         return int(self.cells["in_system"]), int(self.state.outcomes[TOTAL, OK + 1:].sum())
 
@@ -323,7 +323,7 @@ class LoadBalancer:
                 self._standstill.check(int(self.cells["now"]), int(self.cells["next_k"]))
                 self.drain_rows()
 
-    def choose_kernel(self, find: Callable[[Strategy, State], machine.MachineCode | None] = machine.machine_code) -> None:
+    def choose_kernel(self, find: Callable[[Strategy, State], compiled_kernel.CompiledKernel | None] = compiled_kernel.load_kernel) -> None:
         """What is asked of the kernel has changed, or there may be machine code by now, which `find` knows."""
         code = find(self.strategy, self.state)
         self.interpreted = code is None

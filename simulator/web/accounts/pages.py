@@ -34,7 +34,7 @@ from simulator.web.page import page
 from simulator.web.throttling import asker, wait_s
 from simulator.web.who import who_of
 
-TOKENS_AT_MOST = 50
+MAX_TOKENS = 50
 
 
 class NewToken(forms.Form):
@@ -58,8 +58,8 @@ def account(request: HttpRequest) -> HttpResponse:
 def new_token(request: HttpRequest) -> HttpResponse:
     """POST /accounts/tokens/"""
     form = NewToken(request.POST)
-    if form.is_valid() and _tokens(request).count() >= TOKENS_AT_MOST:
-        form.add_error(None, _("You already have {most} tokens. Revoke one first.").format(most=TOKENS_AT_MOST))
+    if form.is_valid() and _tokens(request).count() >= MAX_TOKENS:
+        form.add_error(None, _("You already have {most} tokens. Revoke one first.").format(most=MAX_TOKENS))
     if not form.is_valid():
         return _account(request, form)
     chosen = form.cleaned_data

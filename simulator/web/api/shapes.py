@@ -4,7 +4,7 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers as s
 
-from simulator.web.api.change_shapes import NANOSECONDS, ChangeShape, MeasureShape
+from simulator.web.api.change_serializers import NANOSECONDS, ChangeShape, MeasureShape
 
 VISIBILITIES = ("private", "unlisted", "public")
 OBJECTIVE = N_("An SLO that overrides the scenario's: percentile, below_ms, failure_share.")

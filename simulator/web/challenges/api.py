@@ -19,7 +19,7 @@ from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, pag
 from simulator.web.api.schema import operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.challenges import presentation
-from simulator.web.challenges import shapes as challenge_shapes
+from simulator.web.challenges import serializers as challenge_serializers
 from simulator.web.spreadsheet import cell
 
 
@@ -35,7 +35,7 @@ class Challenges(Played):
     """The challenges visible to the caller."""
 
     @operation(
-        N_("List challenges, sorted by key. Filter with `?system=`."), shapes.page_of(challenge_shapes.ChallengeShape), 400,
+        N_("List challenges, sorted by key. Filter with `?system=`."), shapes.page_of(challenge_serializers.ChallengeShape), 400,
         operation_id="challenges_list", parameters=[OpenApiParameter("system", str), *PAGING])
     def get(self, request: Request) -> Response:
         rows = access.visible(self.who, Challenge.objects.order_by("key"))
@@ -45,9 +45,9 @@ class Challenges(Played):
 
     @operation(
         N_("Create a custom challenge. The challenge is rejected unless the included solution meets its goals and rules."),
-        challenge_shapes.ChallengeShape, 400, 409, 413, 415, status=201, body=challenge_shapes.NewChallenge)
+        challenge_serializers.ChallengeShape, 400, 409, 413, 415, status=201, body=challenge_serializers.NewChallenge)
     def post(self, request: Request) -> Response:
-        body = checked(challenge_shapes.NewChallenge, request)
+        body = checked(challenge_serializers.NewChallenge, request)
         created = service.save_challenge(body["document"], self.who, body.get("key"))
         return Response(presentation.challenge(created, self.who), status=201)
 
@@ -55,16 +55,16 @@ class Challenges(Played):
 class OneChallenge(Played):
     """One challenge."""
 
-    @operation(N_("Get a challenge."), challenge_shapes.ChallengeShape)
+    @operation(N_("Get a challenge."), challenge_serializers.ChallengeShape)
     def get(self, request: Request, key: str) -> Response:
         return Response(presentation.challenge(lookup.challenge(key, self.who), self.who))
 
     @operation(
         N_("Replace the document. Existing submissions keep their results."),
-        challenge_shapes.ChallengeShape, 400, 409, 413, 415, body=challenge_shapes.ChallengeDocumentOnly)
+        challenge_serializers.ChallengeShape, 400, 409, 413, 415, body=challenge_serializers.ChallengeDocumentOnly)
     def patch(self, request: Request, key: str) -> Response:
         row = lookup.challenge(key, self.who)
-        changed = service.change_challenge(row, self.who, checked(challenge_shapes.ChallengeDocumentOnly, request)["document"])
+        changed = service.change_challenge(row, self.who, checked(challenge_serializers.ChallengeDocumentOnly, request)["document"])
         return Response(presentation.challenge(changed, self.who))
 
     @operation(N_("Delete one of your challenges. Its runs are kept."), None, 409, status=204)
@@ -87,9 +87,9 @@ class ChallengeFile(Api):
 class Beginning(Api):
     """Starts an attempt."""
 
-    @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, 400, 413, 415, status=201, body=challenge_shapes.Begin)
+    @operation(N_("Start a run with the challenge's setup."), shapes.RunShape, 400, 413, 415, status=201, body=challenge_serializers.Begin)
     def post(self, request: Request, key: str) -> Response:
-        body = checked(challenge_shapes.Begin, request)
+        body = checked(challenge_serializers.Begin, request)
         assignment = lookup.assignment(body["assignment"], self.who) if "assignment" in body else None
         created = service.start_attempt(lookup.challenge(key, self.who), self.who, body.get("options"), assignment)
         return Response(shown.run(created, self.who), status=201)
@@ -100,9 +100,9 @@ class Judge(Api):
 
     @operation(
         N_("Check a finished run. Checking your own run counts as an attempt."),
-        challenge_shapes.ChallengeVerdict, 400, 409, 415, body=challenge_shapes.Judging)
+        challenge_serializers.ChallengeVerdict, 400, 409, 415, body=challenge_serializers.Judging)
     def post(self, request: Request, key: str) -> Response:
-        body = checked(challenge_shapes.Judging, request)
+        body = checked(challenge_serializers.Judging, request)
         run = lookup.run(body["run"], self.who)
         return Response(service.check_run(lookup.challenge(key, self.who), run, self.who, body["answer"]))
 
@@ -110,7 +110,7 @@ class Judge(Api):
 class Assignments(Api):
     """The caller's assignments."""
 
-    @operation(N_("List your assignments, newest first."), shapes.page_of(challenge_shapes.AssignmentShape), 400,
+    @operation(N_("List your assignments, newest first."), shapes.page_of(challenge_serializers.AssignmentShape), 400,
                operation_id="assignments_list", parameters=PAGING)
     def get(self, request: Request) -> Response:
         rows = access.mine(self.who, Assignment.objects.order_by("-created"))
@@ -119,9 +119,9 @@ class Assignments(Api):
 
     @operation(
         N_("Assign challenges to a class. Anyone with the link can take part."),
-        challenge_shapes.AssignmentShape, 400, 415, status=201, body=challenge_shapes.NewAssignment)
+        challenge_serializers.AssignmentShape, 400, 415, status=201, body=challenge_serializers.NewAssignment)
     def post(self, request: Request) -> Response:
-        body = checked(challenge_shapes.NewAssignment, request)
+        body = checked(challenge_serializers.NewAssignment, request)
         chosen = [lookup.challenge(key, self.who) for key in dict.fromkeys(body["challenges"])]
         return Response(presentation.brief(service.create_assignment(body["title"], chosen, self.who, body["due"]), self.who), status=201)
 
@@ -129,7 +129,7 @@ class Assignments(Api):
 class OneAssignment(Api):
     """One assignment."""
 
-    @operation(N_("Get an assignment with your own submissions. The teacher sees all submissions."), challenge_shapes.WholeAssignment)
+    @operation(N_("Get an assignment with your own submissions. The teacher sees all submissions."), challenge_serializers.WholeAssignment)
     def get(self, request: Request, id: UUID) -> Response:
         row = lookup.assignment(id, self.who)
         brief = presentation.brief(row, self.who)
@@ -149,9 +149,9 @@ class HandIns(Api):
 
     @operation(
         N_("Submit one of your runs. The server checks it."),
-        challenge_shapes.HandInShape, 400, 409, 415, status=201, body=challenge_shapes.NewHandIn, parameters=CONFIRM)
+        challenge_serializers.HandInShape, 400, 409, 415, status=201, body=challenge_serializers.NewHandIn, parameters=CONFIRM)
     def post(self, request: Request, id: UUID) -> Response:
-        body = checked(challenge_shapes.NewHandIn, request)
+        body = checked(challenge_serializers.NewHandIn, request)
         assignment = lookup.assignment(id, self.who)
         challenge = assignment.challenges.filter(key=body["challenge"]).first()
         if challenge is None:

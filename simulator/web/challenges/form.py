@@ -15,7 +15,7 @@ from simulator.runs.challenges.types import OptionJson
 from simulator.runs.models import Challenge, Run
 from simulator.web.api.parsers import parse
 
-BYTES_AT_MOST = 512 * 1024
+MAX_BYTES = 512 * 1024
 LANGUAGES = (("en", "en"), ("zh", "zh-hans"))
 TEXTS = ("title", "text", "hints", "lesson")
 LINES = ("hints",)
@@ -123,7 +123,7 @@ def _text(posted: QueryDict, name: str) -> str | dict[str, str] | list[str] | li
 
 
 def _read(file: UploadedFile) -> dict[str, object]:
-    if file.size > BYTES_AT_MOST:
+    if file.size > MAX_BYTES:
         raise Mistake("file", N_("A challenge must be at most 512 kB."), status=413)
     try:
         read = parse(file.read())

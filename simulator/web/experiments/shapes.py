@@ -4,7 +4,7 @@ from django.utils.translation import gettext_noop as N_
 from rest_framework import serializers as s
 
 from simulator.web.api import shapes
-from simulator.web.experiments.metric_shapes import DiffShape, Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either
+from simulator.web.experiments.metric_serializers import DiffShape, Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either
 
 
 class AxisWanted(s.Serializer):

@@ -36,7 +36,7 @@ class Attendance:
         self._seat: Seat | None = None
         self._forwarding: asyncio.Task[None] | None = None
 
-    async def hear(self, message: dict[str, object]) -> None:
+    async def handle_message(self, message: dict[str, object]) -> None:
         """Handle one message."""
         await {"lead": self._lead, "end": self._end, "follow": self._follow, "leave": self._leave}[str(message["do"])](message)
 

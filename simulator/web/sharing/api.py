@@ -21,7 +21,7 @@ from simulator.web.sharing import display, html_file
 from simulator.web.sharing.reach import on_loopback
 
 HTML = "text/html"
-NAME_AT_MOST = 60
+MAX_NAME_LENGTH = 60
 
 
 class HTMLFile(Api):
@@ -37,7 +37,7 @@ class HTMLFile(Api):
         reachable = item.visibility != Visibility.PRIVATE and not on_loopback(self.request)
         page = html_file.page(item, self.request.build_absolute_uri(address) if reachable else "")
         answer = HttpResponse(page, content_type=f"{HTML}; charset=utf-8")
-        name = slugify(display.title_of(item))[:NAME_AT_MOST] or item.pk
+        name = slugify(display.title_of(item))[:MAX_NAME_LENGTH] or item.pk
         engine = display.lanes_of(item)[0].engine_version
         answer["Content-Disposition"] = f'attachment; filename="distviz-{name}-engine-{engine}.html"'
         answer["Distviz-Engine"] = answer["Distviz-Run-Engine"] = engine

@@ -33,7 +33,7 @@ JsonObject = dict[str, object]
 Analyses = tuple[list[list[JsonObject]], list[JsonObject | None]]
 """The event explanations and the checker verdicts of each lane."""
 
-BLOCKS_AT_MOST = 1_800_000
+MAX_BLOCKS = 1_800_000
 """Limit for the compressed traces. With everything else and in base64, the file stays below 3 MB."""
 
 STYLES = ("vendor/uplot.css", *(
@@ -80,7 +80,7 @@ def page(subject: Run | Comparison, original: str = "") -> str:
     lanes = display.lanes_of(subject)
     if any(lane.state in UNFINISHED for lane in lanes):
         raise Mistake("run", N_("The file can be created after the run has finished."), status=409)
-    blocks = [service.bundle_of(lane, BLOCKS_AT_MOST // len(lanes)) for lane in lanes]
+    blocks = [service.bundle_of(lane, MAX_BLOCKS // len(lanes)) for lane in lanes]
     beats_ns = [beat["at_ns"] for beat in display.data(subject, lanes)["beats"]]
     analyses = [_explanations(lane, beats_ns) for lane in lanes], [_verdicts(lane) for lane in lanes]  # each in a job, which may fail
     return web_jobs.call(_assemble, subject, lanes, original, [block.block for block in blocks], analyses)

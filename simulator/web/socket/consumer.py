@@ -161,7 +161,7 @@ class Socket:
 
     async def do_lead(self, message: Message):
         """Lead a lesson, or follow one."""
-        await self.attendance.hear(message.said)
+        await self.attendance.handle_message(message.said)
 
     do_end = do_follow = do_leave = do_lead
 

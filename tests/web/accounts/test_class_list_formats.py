@@ -5,7 +5,7 @@ import gzip
 import pytest
 
 from simulator.runs import Mistake
-from simulator.web.accounts.class_list import BYTES_AT_MOST, parse
+from simulator.web.accounts.class_list import MAX_BYTES, parse
 
 MAIL = "max@example.org"
 BY_LOGIN, BY_MAIL, WITHOUT_MAIL = ("mtest", MAIL, "Max", "von Test"), (MAIL, MAIL, "Max", "von Test"), ("mtest", "", "Max", "von Test")
@@ -79,8 +79,8 @@ REFUSED = {
     "two stray quotes": (b'name,email\n"A,a@example.org\nB,b@example.org\nC",c@example.org', "Unclosed quotation mark on line 2"),
     "long lines": ((b"x" * 60000 + b"\n") * 60, "a column called username or email"),
     "a longer line": (b"email\n" + b"x" * 70000, "Line 2 is longer"),
-    "too many bytes": (b"x" * (BYTES_AT_MOST + 1), "at most 4 MB"),
-    "too many bytes in gzip": (gzip.compress(b"x" * (BYTES_AT_MOST + 1), 1), "at most 4 MB"),
+    "too many bytes": (b"x" * (MAX_BYTES + 1), "at most 4 MB"),
+    "too many bytes in gzip": (gzip.compress(b"x" * (MAX_BYTES + 1), 1), "at most 4 MB"),
     "too many lines": (b"username\n" + b"a\n" * 20000, "at most 20,000 lines"),
     "too many people": (b"username\n" + b"".join(b"s%d\n" % number for number in range(5001)), "5,000 users"),
     "two address columns": (b"Name,One,Two\nAda,a@example.org,b@example.org", "Several columns contain e-mail addresses: “One”, “Two”"),

@@ -9,8 +9,12 @@ from collections.abc import Iterable, Sequence
 from simulator.judges.consistency.history import Operation, named
 from simulator.judges.consistency.specification import APPEND, READ, REFUSED, WRITE, Step
 
-ACQUIRE, RELEASE, ADD, ENQUEUE, DEQUEUE, TAKE = range(6, 12)
-"""DEQUEUE removes a given element; TAKE removes whichever is first."""
+ACQUIRE = 6
+RELEASE = 7
+ADD = 8
+ENQUEUE = 9
+DEQUEUE = 10  # removes a given element
+TAKE = 11  # removes the first element
 FREE, HELD = 0, 1
 MAX_SCANNED = 10_000_000_000
 """The number of characters that may be scanned to find unread appends: a few seconds at most."""

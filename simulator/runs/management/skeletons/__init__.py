@@ -14,7 +14,7 @@ from simulator.scenarios.library import builtin
 
 TEMPLATES = Path(__file__).parent
 ROOT = Path(simulator.__file__).parent
-NAME_AT_MOST = 40
+MAX_NAME_LENGTH = 40
 
 
 def new_system(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
@@ -45,9 +45,9 @@ def new_strategy(name: str, own: Path | None = None) -> tuple[str, list[Path]]:
 def module_name(name: str) -> str:
     """`name` as a module name, with hyphens replaced by underscores. Raises CommandError if it is invalid."""
     key = name.replace("-", "_")
-    if not re.fullmatch(r"[a-z][a-z0-9]*(_[a-z0-9]+)*", key) or len(key) > NAME_AT_MOST:
+    if not re.fullmatch(r"[a-z][a-z0-9]*(_[a-z0-9]+)*", key) or len(key) > MAX_NAME_LENGTH:
         raise CommandError(f"{name!r} is not a valid module name: use lower-case letters, digits and hyphens, "
-                           f"starting with a letter, up to {NAME_AT_MOST} characters.")
+                           f"starting with a letter, up to {MAX_NAME_LENGTH} characters.")
     if iskeyword(key):
         raise CommandError(f"{key} is a Python keyword: choose another name.")
     return key

@@ -75,8 +75,8 @@ def compiled_strategy(strategy, state: layout.State) -> tuple[int, ...]:
     return strategy_code.places(strategy, _view(state), CALLS)
 
 
-def machine_code(strategy, state: layout.State) -> tuple | None:
-    """All that a Run with this State and Strategy needs, a MachineCode; None where another process is still compiling it."""
+def load_kernel(strategy, state: layout.State) -> tuple | None:
+    """All that a Run with this State and Strategy needs, a CompiledKernel; None where another process is still compiling it."""
     if compiled.elsewhere[0] and not is_there(strategy, state):
         return None
     return compiled_run(state), compiled_strategy(strategy, state), compiled_note_condition(state) if strategy.truthful else None

@@ -10,7 +10,7 @@ from numpy.typing import NDArray
 
 from simulator.parts.balancing.strategies import Strategy
 from simulator.parts.load.histogram import bucket_of
-from simulator.systems.load_balancer.kernel import machine_code as machine
+from simulator.systems.load_balancer.kernel import compiled_kernel
 from simulator.systems.load_balancer.layout import State
 
 ALIGNMENT = 64
@@ -32,7 +32,7 @@ class Workspace:
                 placed.append(array)
         self.state = State(*placed)
         self._initial = self._memory.copy()
-        self.code: machine.MachineCode | None = None
+        self.code: compiled_kernel.CompiledKernel | None = None
         self._addresses: tuple[tuple[int, ...], NDArray[np.int64]] | None = None
 
     def reset(self) -> State:
@@ -46,7 +46,7 @@ class Workspace:
     def addresses(self, functions: tuple[int, ...]) -> NDArray[np.int64]:
         """state_view.addresses, cached because the arrays never move."""
         if self._addresses is None or self._addresses[0] != functions:
-            self._addresses = functions, machine.addresses(self.state, functions)
+            self._addresses = functions, compiled_kernel.addresses(self.state, functions)
         return self._addresses[1]
 
 
@@ -69,11 +69,11 @@ def release(state: State) -> None:
         _latest[0].free = True
 
 
-def machine_code(strategy: Strategy, state: State) -> machine.MachineCode | None:
-    """compilation.machine_code for a State before its first event, cached with the workspace."""
+def load_kernel(strategy: Strategy, state: State) -> compiled_kernel.CompiledKernel | None:
+    """Load the compiled kernel for a State before its first event, and cache it with the workspace."""
     if not _latest or _latest[0].state is not state:
-        return machine.machine_code(strategy, state)
-    _latest[0].code = _latest[0].code or machine.machine_code(strategy, state)
+        return compiled_kernel.load_kernel(strategy, state)
+    _latest[0].code = _latest[0].code or compiled_kernel.load_kernel(strategy, state)
     return _latest[0].code
 
 
@@ -81,4 +81,4 @@ def addresses(state: State, functions: tuple[int, ...]) -> NDArray[np.int64]:
     """state_view.addresses for any State."""
     if _latest and _latest[0].state is state:
         return _latest[0].addresses(functions)
-    return machine.addresses(state, functions)
+    return compiled_kernel.addresses(state, functions)

@@ -4,7 +4,7 @@ The reader runs in the web process. Its time and memory are linear in the size o
 """
 
 from simulator.web.accounts.class_list.accounts import create_accounts, read
-from simulator.web.accounts.class_list.people import PEOPLE_AT_MOST, ClassList, Person, parse
-from simulator.web.accounts.class_list.text import BYTES_AT_MOST
+from simulator.web.accounts.class_list.people import MAX_PEOPLE, ClassList, Person, parse
+from simulator.web.accounts.class_list.text import MAX_BYTES
 
-__all__ = ["BYTES_AT_MOST", "PEOPLE_AT_MOST", "ClassList", "Person", "create_accounts", "parse", "read"]
+__all__ = ["MAX_BYTES", "MAX_PEOPLE", "ClassList", "Person", "create_accounts", "parse", "read"]

@@ -9,12 +9,12 @@ from django.utils.translation import gettext_noop as N_
 
 from simulator.runs import Phrase
 from simulator.web.accounts.class_list.people import ClassList, Person, line_numbers, parse
-from simulator.web.accounts.class_list.text import BYTES_AT_MOST
+from simulator.web.accounts.class_list.text import MAX_BYTES
 
 
 def read(file: BinaryIO) -> ClassList:
     """The people in the list, matched with their existing accounts. Raises Mistake for a file that cannot be read."""
-    listed = parse(file.read(BYTES_AT_MOST + 1))
+    listed = parse(file.read(MAX_BYTES + 1))
     existing = _existing(listed)
     differing = [person.line for person, (_name, email) in existing.items()
                  if email and person.email and email.lower() != person.email.lower()]

@@ -9,14 +9,14 @@ from simulator.runs import Mistake, Phrase
 from simulator.web.accounts.class_list.records import SEPARATORS, Row
 
 NO_COLUMN = N_("The list needs a column called username or email.")
-_ENTRY_LENGTH_AT_MOST = 700
+_MAX_ENTRY_LENGTH = 700
 _ENTRY = re.compile(f'(?:"[^"]*+"|[^{SEPARATORS}])++')
 _BRACKETED = re.compile(r"([^<>]*+)<([^<>\s]++)>")
 
 
 def mailbox(text: str) -> tuple[str, str]:
     """(name, address) of "Ada Lovelace <ada@example.org>" or a bare address; the address is empty for any other text."""
-    if "@" not in text or len(text) > _ENTRY_LENGTH_AT_MOST:
+    if "@" not in text or len(text) > _MAX_ENTRY_LENGTH:
         return "", ""
     name, address = match.groups() if (match := _BRACKETED.fullmatch(text.strip())) else ("", text.strip())
     address = re.sub("(?i)^mailto:", "", _unquoted(address))

@@ -30,7 +30,7 @@ TITLES = {
 
 IDENTIFYING = frozenset({"username", "number", "platform_id", "email"})
 COLUMNS_SEARCHED = 256
-_TITLE_LENGTH_AT_MOST = 80
+_MAX_TITLE_LENGTH = 80
 _FIELDS = {title: field for field, titles in TITLES.items() for title in titles.split()}
 _QUALIFIER = re.compile(r"\b(?:students?|participants?|learner|user|school|university|campus|uni|institutional|official|primary|legal|"
                         r"what|is|please|enter|your|required|optional|s|of|the|des|der|studenten|studierenden|de|del|l|etudiant|alumno|estudiante|"
@@ -42,7 +42,7 @@ _ANOTHER_PERSON = re.compile("advis[eo]r|supervisor|teacher|instructor|tutor|men
 
 def words_of(title: str) -> str:
     """A title in lower case, with single spaces between its words and without accents or punctuation."""
-    spaced = re.sub("(?<=[a-z])(?=[A-Z])", " ", unguarded(title[:_TITLE_LENGTH_AT_MOST]))
+    spaced = re.sub("(?<=[a-z])(?=[A-Z])", " ", unguarded(title[:_MAX_TITLE_LENGTH]))
     letters = re.sub("[\u0300-\u036f]", "", unicodedata.normalize("NFKD", spaced)).casefold()
     return " ".join(re.findall(r"[^\W_]+", letters))
 
@@ -62,7 +62,7 @@ def columns_of(row: list[str]) -> dict[str, int]:
 
 
 def _field(title: str) -> tuple[int, str] | None:
-    if not title or len(title) > _TITLE_LENGTH_AT_MOST or "@" in title:
+    if not title or len(title) > _MAX_TITLE_LENGTH or "@" in title:
         return None
     words = words_of(title)
     if exact := _FIELDS.get(words.replace(" ", "")):

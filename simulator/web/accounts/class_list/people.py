@@ -15,14 +15,14 @@ from simulator.web.accounts.class_list.addresses import mailbox
 from simulator.web.accounts.class_list.names import first_and_last
 from simulator.web.accounts.class_list.records import Row
 from simulator.web.accounts.class_list.table import rows_of
-from simulator.web.accounts.class_list.text import LINES_AT_MOST, lines_of
+from simulator.web.accounts.class_list.text import MAX_LINES, lines_of
 from simulator.web.spreadsheet import unguarded
 
-PEOPLE_AT_MOST = 5_000
-NAME_LENGTH_AT_MOST = 150
-EMAIL_LENGTH_AT_MOST = 254
+MAX_PEOPLE = 5_000
+MAX_NAME_LENGTH = 150
+MAX_EMAIL_LENGTH = 254
 
-_CELL_LENGTH_AT_MOST = 700
+_MAX_CELL_LENGTH = 700
 _LINES_SHOWN = 20
 _MISSING = frozenset({"-", "--", "–", "—", "?", "n/a", "N/A", "#N/A", "#NV", "NULL", "NaN", "\\N"})
 _MISSING_ID = frozenset({"NA", "null", "nan", "None"})
@@ -64,8 +64,8 @@ def parse(content: bytes) -> ClassList:
             skipped.append(row.line)
         elif not _add(person, people, indices):
             repeated.append(row.line)
-        if len(people) > PEOPLE_AT_MOST or len(repeated) + len(skipped) > LINES_AT_MOST:
-            raise Mistake("file", Phrase(N_("A list can contain at most {most:,} users."), most=PEOPLE_AT_MOST), status=413)
+        if len(people) > MAX_PEOPLE or len(repeated) + len(skipped) > MAX_LINES:
+            raise Mistake("file", Phrase(N_("A list can contain at most {most:,} users."), most=MAX_PEOPLE), status=413)
     if not people:
         raise Mistake("file", N_("The list contains no users."))
     if skipped:
@@ -124,14 +124,14 @@ def _person(row: Row) -> Person | None:
     wrong = _problem(login, username, email, first, last)
     if row.overlong:
         wrong = N_("This row has more cells than the header. Put quotes around values that contain the separator.")
-    elif any(len(text) > _CELL_LENGTH_AT_MOST for text in cells.values()):
+    elif any(len(text) > _MAX_CELL_LENGTH for text in cells.values()):
         wrong = wrong or N_("A first or last name may have at most 150 characters.")
     return Person(username, email, first, last, wrong=Phrase(wrong) if wrong else "", line=row.line)
 
 
 def _cleaned(cell: str) -> str:
     """The cell without padding and without spreadsheet escape marks."""
-    text = " ".join(unguarded(cell.strip()).split())[:_CELL_LENGTH_AT_MOST + 1]
+    text = " ".join(unguarded(cell.strip()).split())[:_MAX_CELL_LENGTH + 1]
     if text.startswith('="') and text.endswith('"'):
         text = text[2:-1].strip()
     return "" if text in _MISSING else unicodedata.normalize("NFC", text)
@@ -160,15 +160,15 @@ def _is_placeholder(username: str, email: str, name: str, several_columns: bool)
 def _problem(login: str, username: str, email: str, first: str, last: str) -> str:
     if not username:
         return N_("A username or an e-mail address is required.")
-    if email and (len(email) > EMAIL_LENGTH_AT_MOST or not _valid(validate_email, email)):
+    if email and (len(email) > MAX_EMAIL_LENGTH or not _valid(validate_email, email)):
         return N_("This is not a valid e-mail address.")
     if re.fullmatch(r"\d[.,]\d+[eE]\+\d+", login):
         return N_("A spreadsheet has rounded this number. Format the column as text and export the list again.")
     if not _valid(_USERNAME, username):
         return N_("A username may contain only letters, digits and @ . + - _ characters.")
-    if len(username) > NAME_LENGTH_AT_MOST:
+    if len(username) > MAX_NAME_LENGTH:
         return N_("A username may have at most 150 characters.")
-    if max(len(first), len(last)) > NAME_LENGTH_AT_MOST:
+    if max(len(first), len(last)) > MAX_NAME_LENGTH:
         return N_("A first or last name may have at most 150 characters.")
     return ""
 

@@ -16,7 +16,7 @@ from simulator.web.accounts.class_list.records import SEPARATORS, Row, records, 
 HEADER_WITHIN = 30
 """The header must be within this many non-blank lines. Anything above it is a title."""
 
-_HEADER_LINES_AT_MOST = 8
+_MAX_HEADER_LINES = 8
 _ROWS_SAMPLED = 50
 _TITLES_SHOWN = 12
 
@@ -53,7 +53,7 @@ def _header(lines: list[str]) -> Header | None:
     for start in islice((index for index, line in enumerate(lines) if line.strip(f" \n{SEPARATORS}")), HEADER_WITHIN):
         for separator in [candidate for candidate in SEPARATORS if candidate in lines[start]] or [","]:
             with suppress(csv.Error):
-                titles = next(csv.reader(lines[start:start + _HEADER_LINES_AT_MOST], delimiter=separator, skipinitialspace=True))
+                titles = next(csv.reader(lines[start:start + _MAX_HEADER_LINES], delimiter=separator, skipinitialspace=True))
                 columns = columns_of(titles)
                 if len(columns) > ("@" in lines[start]):  # beside an address, a lone word such as "user" is a value
                     found.append(Header(start, separator, titles, columns))

@@ -9,11 +9,11 @@ from django.utils.translation import gettext_noop as N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.encoding import CODE_PAGES, code_page, unicode_encoding
 
-BYTES_AT_MOST = 4 << 20
-LINES_AT_MOST = 20_000
-LINE_LENGTH_AT_MOST = 65_536
+MAX_BYTES = 4 << 20
+MAX_LINES = 20_000
+MAX_LINE_LENGTH = 65_536
 
-_GZIP_MEMBERS_AT_MOST = 100
+_MAX_GZIP_MEMBERS = 100
 _INVISIBLE = re.compile("[\0\x1a\xad\u200b\u200e\u200f\u202a-\u202e\u2060\ufeff]")
 _CONTROL = re.compile(r"[\x01-\x08\x0e-\x19\x1b-\x1f]")
 _TERMINAL_COLOUR = re.compile(r"\x1b\[[\d;]*+[A-Za-z]")
@@ -37,28 +37,28 @@ def lines_of(content: bytes) -> tuple[list[str], list[Phrase]]:
     text = _INVISIBLE.sub("", text).replace("\r\n", "\n").replace("\r", "\n").rstrip(" \t\n,;|")
     if not text:
         raise Mistake("file", N_("The file is empty."))
-    if text.count("\n") >= LINES_AT_MOST:
-        raise Mistake("file", Phrase(N_("A class list may have at most {most:,} lines."), most=LINES_AT_MOST), status=413)
+    if text.count("\n") >= MAX_LINES:
+        raise Mistake("file", Phrase(N_("A class list may have at most {most:,} lines."), most=MAX_LINES), status=413)
     lines = [f"{line}\n" for line in text.split("\n")]
     for number, line in enumerate(lines, 1):
-        if len(line) > LINE_LENGTH_AT_MOST:
-            raise Mistake("file", Phrase(N_("Line {line} is longer than {most:,} characters."), line=number, most=LINE_LENGTH_AT_MOST))
+        if len(line) > MAX_LINE_LENGTH:
+            raise Mistake("file", Phrase(N_("Line {line} is longer than {most:,} characters."), line=number, most=MAX_LINE_LENGTH))
     return lines, notes
 
 
 def _check_size(content: bytes) -> None:
-    if len(content) > BYTES_AT_MOST:
-        raise Mistake("file", Phrase(N_("A class list may be at most {most} MB."), most=BYTES_AT_MOST >> 20), status=413)
+    if len(content) > MAX_BYTES:
+        raise Mistake("file", Phrase(N_("A class list may be at most {most} MB."), most=MAX_BYTES >> 20), status=413)
 
 
 def _decompressed(content: bytes) -> bytes:
     text = b""
     with suppress(zlib.error):
-        for _ in range(_GZIP_MEMBERS_AT_MOST):
+        for _ in range(_MAX_GZIP_MEMBERS):
             member = zlib.decompressobj(wbits=31)
-            text += member.decompress(content, BYTES_AT_MOST + 1 - len(text))
+            text += member.decompress(content, MAX_BYTES + 1 - len(text))
             content = member.unused_data
-            if len(text) > BYTES_AT_MOST or (member.eof and not content.startswith(b"\x1f\x8b")):
+            if len(text) > MAX_BYTES or (member.eof and not content.startswith(b"\x1f\x8b")):
                 return text
     raise Mistake("file", N_("The .gz file is corrupt and cannot be decompressed."))
 
