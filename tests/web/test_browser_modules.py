@@ -32,7 +32,8 @@ def test_page_preloads_its_modules(visitor, scenario_of, path):
     answer = visitor.get(path.format(scenario_of(who_of(visitor)).key))
     name = re.search(r'data-page="(\w+)"', answer.content.decode())[1]
     thumbnail = [MAIN.parent / "systems/load_balancer/thumbnail.js"] if name == "scenario" else []
-    assert preloaded(answer) == addresses(MAIN, MAIN.parent / PAGES[name], *thumbnail)
+    editor = [MAIN.parent / "systems/load_balancer/editor.js"] if name in ("scenario", "compare_new", "experiment_new") else []
+    assert preloaded(answer) == addresses(MAIN, MAIN.parent / PAGES[name], *thumbnail, *editor)
 
 
 @pytest.mark.parametrize(("path", "parts"), [

@@ -35,7 +35,7 @@ TITLES = {
     "G-nonadjacent-item": N_("Long fork"),
     "G2-item": N_("Write skew"),
     "G0-realtime": N_("Real-time write cycle"),
-    "G1c-realtime": N_("Real-time circular information flow"),
+    "G1c-realtime": N_("Circular information flow with real-time order"),
     "G-single-item-realtime": N_("Stale read"),
     "G-nonadjacent-item-realtime": N_("Real-time long fork"),
     "G2-item-realtime": N_("Real-time write skew"),

@@ -97,7 +97,7 @@ class Curve(Option, title=N_("Custom curve")):
             if after <= before:
                 raise ValueError(N_("Each point must be later than the one before it."))
         if any(not 0 <= at_s <= LONGEST_S for at_s, _ in points):
-            raise ValueError(N_("The time of a point must be from 0 to 7,776,000 s."))
+            raise ValueError(N_("Each point's time must be between 0 and 7,776,000 s (90 days)."))
         if any(not 0 <= rate <= 10_000_000 for _, rate in points):
             raise ValueError(N_("The rate of a point must be from 0 to 10,000,000 requests/s."))
         return points

@@ -130,7 +130,7 @@ def answer_is_dropped(world: World[Config]) -> bool:
     return node_as(world, Server).stale > 0
 
 
-@sometimes(N_("A round is repeated."), watch=("repeats",))
+@sometimes(N_("A round is retried."), watch=("repeats",))
 def round_is_repeated(world: World[Config]) -> bool:
     return node_as(world, Server).repeats > 0
 

@@ -148,7 +148,7 @@ def hints_are_kept(world):
     return None
 
 
-@always(N_("Quorum required: ABD and the consensus log serve no request unless a majority of the replicas is up."), watch=("health", "operations"),
+@always(N_("Quorum required: ABD and the consensus log serve requests only while a majority of the replicas is up."), watch=("health", "operations"),
         when=("replication.name", ("abd", "consensus_log")))
 def majorities_answer(world):
     found, operation = past(world), world.operation

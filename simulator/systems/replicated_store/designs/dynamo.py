@@ -34,14 +34,14 @@ class Dynamo(Option, title=N_("Dynamo (eventual)")):
 
     name: Literal["dynamo"] = "dynamo"
     n: int = quantity(3, N_("N: replicas per key"), ge=1, le=15, source=DYNAMO + ", 6", about=N_(
-        "Each key has its own preference list of replicas. The first N replicas on that list store the key and are called its owners."))
+        "Each key has its own preference list of replicas. The first N replicas on that list store the key."))
     w: int = quantity(2, N_("W: write quorum"), ge=1, le=15, source=DYNAMO + ", 6")
     r: int = quantity(2, N_("R: read quorum"), ge=1, le=15, source=DYNAMO + ", 6")
     conflicts: Literal["lww", "siblings", "counter"] = quantity("lww", N_("Conflict resolution"), source=DYNAMO + ", 4.4", labels={
         "lww": N_("last write wins"), "siblings": N_("siblings (version vectors)"), "counter": N_("grow-only counter (CRDT)")},
         about=N_("How concurrent writes to the same key are reconciled."))
     fan_out: Literal["all", "quorum"] = quantity("all", N_("Send requests to"), labels={
-        "all": N_("all owners (use the fastest responses)"), "quorum": N_("only R or W owners")}, source=DYNAMO + ", 4.5",
+        "all": N_("all N replicas (use the fastest responses)"), "quorum": N_("only R or W replicas")}, source=DYNAMO + ", 4.5",
         about=N_("Whether a request goes to all N replicas that own the key, or only to W (for a write) or R (for a read) of them. In "
                  "the second case, the client picks the closest replicas, or different ones each time with roaming sessions."))
     sloppy: bool = quantity(True, N_("Sloppy quorum"), source=DYNAMO + ", 4.6", about=N_(

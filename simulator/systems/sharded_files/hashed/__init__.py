@@ -57,7 +57,7 @@ DESIGN = Design(
         N_("Hash sharding: clients route requests using their cached node list, and are redirected if it is stale."),
         N_("Hash sharding: a shard migrates in four steps: throttled copy, fencing of the old owners, takeover by the new owners, "
            "deletion from the old owners."),
-        N_("Hash sharding: writes go to all owners of a shard; dead nodes are replaced and their shards re-replicated."),
+        N_("Hash sharding: writes go to all replicas of a shard; dead nodes are replaced and their shards re-replicated."),
     ),
     left_out=(
         N_("Hash sharding: a replicated control plane. Here it is a single admin node, off the data path."),

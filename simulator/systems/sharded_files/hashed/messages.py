@@ -83,7 +83,7 @@ class FileReply(NamedTuple):
 
 
 class Store(NamedTuple):
-    """A shard's primary replicates a record to another owner."""
+    """A shard's primary replicates a record to a backup replica."""
 
     shard: int
     epoch: int
@@ -146,7 +146,7 @@ class Fenced(NamedTuple):
 
 
 class Install(NamedTuple):
-    """All acknowledged writes in the shard, sent to the other owners in the new epoch."""
+    """All acknowledged writes in the shard, sent to the backup replicas of the new epoch."""
 
     shard: int
     version: int

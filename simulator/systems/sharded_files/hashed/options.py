@@ -10,7 +10,7 @@ from simulator.parts.options import CHOSEN, Option, quantity
 TWINS = {
     "forgets_before_it_has_arrived": N_("An old owner deletes a shard as soon as it has sent it."),
     "goes_on_behind_the_fence": N_("An old owner keeps accepting writes for a shard after another node has become its primary."),
-    "acknowledges_before_the_replicas": N_("A shard's primary acknowledges a write before the other owners have stored it."),
+    "acknowledges_before_the_replicas": N_("A shard's primary acknowledges a write before the backup replicas have stored it."),
 }
 
 

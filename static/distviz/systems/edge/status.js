@@ -157,7 +157,7 @@ export function figures(lanes, at_ns) {
   const age = row(t("Mean data age"), (_, { gauges }) => (Number.isFinite(gauges.age) ? ageText(gauges.age * 1e9) : "–"));
   const others = [
     row(t("Broken devices"), ({ broken }) => number(broken)), row(t("Duplicates"), (_, { gauges }) => number(gauges.twice)),
-    row(t("Shared value in the cloud"), ({ cloud }) => valuesOf(cloud).map((held) => three(held)).join(" ≠ ") || "–"),
+    row(t("Shared value (cloud replica)"), ({ cloud }) => valuesOf(cloud).map((held) => three(held)).join(" ≠ ") || "–"),
     row(t("Devices connected"), ({ connected }) => number(connected)), row(t("Dropped readings"), (_, { gauges }) => number(gauges.dropped)),
     row(t("Will messages published"), ({ sites }) => number(total(sites, "wills"))), row(t("Mean task latency"), (_, { t_ns }, store) => span(taskTime(store, t_ns))),
   ];
