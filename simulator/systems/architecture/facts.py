@@ -71,7 +71,7 @@ ARCHITECTURE = System(
     default_axes={"strategy": ("round_robin", "power_of_two", "least_connections")},
     config=Config, actions=ACTIONS, performs=PERFORMS, kernel="actors", compiled=True, cast=cast,
     estimate=expected_events, parse_estimate=measures.legacy_estimate, costs=costs,
-    messages=(Call, Answer), properties=tuple(INVARIANTS.values()), planted_bugs=BUGS,
+    messages=(Call, Answer), properties=tuple(INVARIANTS.values()), twins=BUGS,
     story=STORY, roles={}, presets=PRESETS, gauges=measures.GAUGES, hue=(), status=(), committed=(),
     measures=(*MEASURES, Measure("metrics.retries", better=-1), Measure("metrics.hits", better=1),
               Measure("metrics.unpublished", better=-1), Measure("metrics.unwritten", better=-1),
