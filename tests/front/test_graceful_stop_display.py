@@ -29,5 +29,5 @@ def test_graceful_stop_appears_in_results_but_not_on_stage(page, site):
     without, short, long = page.evaluate(FRAMES, [9920 * MS, 9990 * MS, 10 * S])
     assert without == short == long and without[-1]["queued"] == 89
     notes = [page.evaluate(NOTE, lane) for lane in range(3)]
-    assert "graceful stop" not in notes[0]
+    assert "grace period" not in notes[0]
     assert "timeline: 90. Still unfinished after the 2 s grace period: 68." in notes[1] and "timeline: 90. All of them finished" in notes[2]

@@ -20,7 +20,7 @@ def test_unseen_records_are_counted_beside_a_violation(page, site):
         const { Verdicts } = await import("/static/distviz/history/verdict_table.js");
         render(html`<${Verdicts} answer=${JSON.parse(text)} marked=${signal(null)} />`, document.body);
     }""", json.dumps(told(judge_text(json.dumps(log.entries))[0])))
-    expect(page.get_by_role("row", name="Exactly once")).to_contain_text("record 1 was acknowledged at offset 0 and never read")
+    expect(page.get_by_role("row", name="Exactly once")).to_contain_text("record 1 was acknowledged at offset 0 but never read")
     expect(page.get_by_role("listitem")).to_contain_text("Unseen records: 2")
     page.get_by_role("button", name="Show Unseen records").click()
     expect(page.get_by_role("button", name="Show Unseen records")).to_have_attribute("aria-pressed", "true")

@@ -109,7 +109,7 @@ def test_each_rule_can_pass_and_fail():
     assert sentences_of([cut, cut, cut]) == ["!Faults used: 3; allowed: 1."]
     assert sentences_of([Action(S, "stand", "server-1")])[0] == "!Not allowed here: Start an election"
     assert sentences_of([], {"heartbeat_ms": 500})[0] == "!A locked option was changed."
-    assert sentences_of([], seed=3)[0] == "!This run's setup differs from the challenge's."
+    assert sentences_of([], seed=3)[0] == "!This run's setup differs from the challenge's. Start a new run from the challenge page."
 
 
 def test_only_unlocked_in_range_options_allowed():
@@ -158,7 +158,7 @@ def test_fixed_retry_never_ends_duel():
 
 def test_failing_solution_or_trivial_goals_are_rejected():
     document = challenges()["commit-in-doubt"].document()
-    with pytest.raises(Mistake, match="The solution does not pass: In doubt at the end: 0"):
+    with pytest.raises(Mistake, match="The solution does not pass the challenge: In doubt at the end: 0"):
         validate_solution(parse(document | {"solution": document["failures"][0]}))
     with pytest.raises(Mistake, match="These goals are trivial"):
         validate_solution(parse(document | {"goals": [{"kind": "promise", "broken": False}]}))

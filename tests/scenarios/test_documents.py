@@ -44,7 +44,7 @@ def test_the_smallest_document_is_the_defaults():
     ({"arrivals": {"law": ["poisson"]}}, "config.arrivals.law", "one of"),
     ({"service": {"law": "exponential", "mean_ms": 0}}, "config.service.mean_ms", "(ms)"),
     ({"service": {"law": "erlang", "stages": 1.5}}, "config.service.stages", "an integer"),
-    ({"service": {"law": "recorded"}}, "config.service", "recorded arrivals"),
+    ({"service": {"law": "recorded"}}, "config.service", "only if the arrivals do too"),
     ({"service": {"law": "bounded_pareto", "minimum_ms": 9, "maximum_ms": 3}}, "config.service.maximum_ms", "greater than the minimum"),
     ({"servers": []}, "config.servers", "1 to 100 items"),
     ({"servers": {"count": 3}}, "config.servers", "a list"),

@@ -57,7 +57,7 @@ def test_figure_8_violation_is_explained_by_write_replication_and_commit():
     told = [template.format(**values) for reason in reasons for template, values in reason.said]
     steps = ["server-0 appends x = 2 from client-0 to its log as entry 2 in term 2.",
              "server-2 appends entry 2 from server-0: x = 2.",
-             "With the acknowledgement from server-2, a majority has entry 2, so server-0 commits up to that entry.",
+             "server-0 commits up to entry 2: the acknowledgement from server-2 completes a majority.",
              "server-4 wins the election for term 5 with the vote from server-2."]
     assert [step for step in told if step in steps] == steps
 

@@ -190,7 +190,7 @@ def test_a_page_of_a_hunt_that_goes_on_reloads_without_a_script(visitor, protoco
 def test_nothing_found_is_said_with_what_it_means(visitor):
     hunt = finish(service.create_hunt(PROTOCOL, who_of(visitor), SEEDS))
     text = visitor.get(f"/hunts/{hunt.pk}/").content.decode()
-    assert f"No invariant violated in {SEEDS} seeds. With 95 % confidence, fewer than 13.3 % of all possible seeds lead to an invariant violation." in text
+    assert f"No invariant was violated across {SEEDS} seeds. With 95 % confidence, fewer than 13.3 % of all possible seeds lead to an invariant violation." in text
 
 
 def test_a_seed_can_be_run_at_its_moment(visitor, found):

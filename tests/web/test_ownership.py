@@ -116,7 +116,7 @@ def test_toggling_mode_neither_loses_nor_leaks_work(settings, person):
     during, theirs = start(owner), start(guest)
     sign_in(administrator, person(is_staff=True, is_superuser=True))
     assert [listed(client) for client in (owner, guest, administrator)] == [{during}, {theirs}, {before}]
-    assert b"when the administrator signs in" in owner.get("/runs/").content
+    assert b"sign in as the administrator" in owner.get("/runs/").content
     settings.DISTVIZ_SINGLE_USER = True
     assert [listed(client) for client in (owner, browser())] == [{before, during}, {before}]
     settings.DISTVIZ_SINGLE_USER = False

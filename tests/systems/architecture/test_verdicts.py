@@ -65,7 +65,7 @@ OVERLOADS = {
          "links": [link("clients", "cache")]}, "db", "slow", "cache", "db is too slow"),
     "single flight that never ends": (
         in_a_row(clients(100, things=1), {"kind": "cache", "target": "db", "shared": True}, store(1, read=constant(100_000), cores=4)),
-        "cache", "single_flight", "cache", "single-flight fetches"),
+        "cache", "single_flight", "cache", "(single-flight) fetches"),
     "slow scaling": (in_a_row(clients(50), function("app", waits(2000), burst=1, growth_per_s=0.1, wait_s=600)), "app", "scaling", "app",
                      "cannot start execution environments"),
 }
