@@ -5,7 +5,7 @@ from collections import defaultdict
 
 NUMBER = r"\d+(?:,\d{3})*(?:\.\d+)?"
 COUNTERS = {
-    "nodes up": "nodes_up", "messages in flight": "in_flight", "Messages in flight": "in_flight", "operations in progress": "in_progress",
+    "Nodes up": "nodes_up", "messages in flight": "in_flight", "Messages in flight": "in_flight", "Operations in progress": "in_progress",
     "waiting": "queued", "Queued requests": "queued", "in service": "busy", "ok": "ok", "failed": "failed", "in the system": "in_system",
 }
 """Labels in the inspector and the transport bar, other than gauge titles."""

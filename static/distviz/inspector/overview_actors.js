@@ -43,7 +43,7 @@ function Promises({ desk, lane, index }) {
 
 function tally(count, state) {
   if (state === "held") return tn("{count} invariant holds", "{count} invariants hold", count);
-  return state === "reached" ? tn("{count} coverage check reached", "{count} coverage checks reached", count) : t("{count} not reached", { count: number(count) });
+  return state === "reached" ? tn("{count} coverage check reached", "{count} coverage checks reached", count) : tn("{count} coverage check not reached", "{count} coverage checks not reached", count);
 }
 
 function lostOf({ lost, cut, down, dropped }) {
@@ -52,17 +52,18 @@ function lostOf({ lost, cut, down, dropped }) {
 
 function counters(desk, frames) {
   const each = (name, value) => ({ name, values: frames.map((frame, index) => (frame ? value(frame, index) : null)) });
+  const counter = (name, value) => each(name[0].toUpperCase() + name.slice(1), value);
   const stores = desk.lanes.value.map(({ store }) => store);
   const gauges = desk.kernel.metrics(desk.system).filter((metric) => metric.gauge && stores.some(metric.in));
   const up = ({ nodes }) => t("{up} of {all}", { up: nodes.filter(({ state }) => state === "up").length, all: nodes.filter(({ state }) => state !== "removed").length }).replaceAll(" ", "\u00a0");
   return [
     ...gauges.map(({ title, read, say }) => each(title(), (frame) => say(read(frame)))),
-    each(t("operations in progress"), ({ in_progress: count }) => number(count)),
-    each(t("messages in flight"), ({ in_flight: count, exact }) => about(number(count), exact)),
-    each(t("messages sent"), ({ totals, exact }) => about(number(totals.sent), exact)),
-    each(t("delivered"), ({ totals, exact }) => about(number(totals.delivered), exact)),
-    each(t("lost in transit"), ({ totals, exact }) => about(number(lostOf(totals)), exact)),
-    each(t("nodes up"), up),
+    counter(t("operations in progress"), ({ in_progress: count }) => number(count)),
+    counter(t("messages in flight"), ({ in_flight: count, exact }) => about(number(count), exact)),
+    counter(t("messages sent"), ({ totals, exact }) => about(number(totals.sent), exact)),
+    counter(t("delivered"), ({ totals, exact }) => about(number(totals.delivered), exact)),
+    counter(t("lost in transit"), ({ totals, exact }) => about(number(lostOf(totals)), exact)),
+    counter(t("nodes up"), up),
   ];
 }
 
