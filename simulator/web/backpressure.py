@@ -125,6 +125,7 @@ class StreamedRequest(http_protocol.WebRequest):
     def finish(self) -> None:
         """Finish the response. The connection cannot be reused if the request body is incomplete."""
         self.unregisterProducer()
+        self.writable.set()  # no resumeProducing will follow, and there is nothing left to hold back
         if self.body and not self.body.complete:
             self.channel.persistent = False
         super().finish()

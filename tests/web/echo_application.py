@@ -56,11 +56,19 @@ async def flood(receive, send) -> None:
     await send({"type": "http.response.body", "body": b""})
 
 
+async def large(receive, send) -> None:
+    """Send a response in one message that overfills the write buffer, and count it once `send` has returned."""
+    sent[0] = 0
+    await answer(send, bytes(4 * PIECE))
+    sent[0] = 4
+
+
 async def sent_so_far(receive, send) -> None:
     await answer(send, str(sent[0]).encode())
 
 
-ADDRESSES = {"/api/recordings/": count, "/first": first, "/fail": fail, "/half": fail_half_way, "/flood": flood, "/sent": sent_so_far}
+ADDRESSES = {"/api/recordings/": count, "/first": first, "/fail": fail, "/half": fail_half_way, "/flood": flood, "/large": large,
+             "/sent": sent_so_far}
 
 
 async def whole(scope, receive, send) -> None:

@@ -46,7 +46,7 @@ def test_a_file_is_read_in_a_job_process(visitor):
         assert upload(visitor, otlp(PIECES), "orders.json").status_code == 201
         refused = upload(visitor, otlp(PIECES)[:300], "orders.json")
     web_jobs.places.close()
-    assert refused.status_code == 400 and "cut off" in refused.json()["error"]
+    assert refused.status_code == 400 and "truncated" in refused.json()["error"]
 
 
 def test_import_warnings_are_in_both_languages(visitor):

@@ -121,3 +121,8 @@ def test_slow_reader_applies_backpressure(server):
             told.append(ask(server[0], "/sent"))
         assert 0 < int(told[-1][1]) < PIECES / 4
         assert len(answer.read()) == PIECE * PIECES
+
+
+def test_application_returns_after_a_large_last_message(server):
+    assert ask(server[0], "/large") == (200, bytes(4 * PIECE))
+    assert ask(server[0], "/sent") == (200, b"4")
