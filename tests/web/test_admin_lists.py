@@ -14,7 +14,7 @@ from tests.web.conftest import DOCUMENT
 pytestmark = pytest.mark.django_db
 BOTH = {"en": "Nine lives", "zh-hans": "九条命"}
 IDENTITY = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-NAMES = {"distviz", "boss", "API", "EN", "English", "JSON", "ID", "Paxos", "Multi", "Raft", "LINE", "MapReduce"}
+NAMES = {"distviz", "boss", "API", "EN", "English", "JSON", "ID", "Paxos", "Multi", "Raft", "LINE", "MapReduce", "Kafka", "SLO"}
 """Words that are the same in both languages, and the title of the test's objects."""
 
 
