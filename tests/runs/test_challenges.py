@@ -166,7 +166,7 @@ def test_challenge_created_from_run_needs_valid_solution(challenge, who):
     with pytest.raises(Mistake, match="Faults used: 1; allowed: 0"):
         service.challenge_of(run, who, {"title": "Mine"}, [goal["value"]], ["crash"], 0)
     service.delete_challenge(made, who)
-    with pytest.raises(Mistake, match="built-in"):
+    with pytest.raises(Mistake, match="Built-in challenges are read-only"):
         service.delete_challenge(challenge, who)
 
 
