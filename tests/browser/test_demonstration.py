@@ -17,7 +17,7 @@ def import_azure(page: Page) -> None:
     """Upload the hour of real requests; 0.02 s of work for each generated token."""
     page.goto("/recordings/")
     page.locator("#file").set_input_files(AZURE)
-    page.get_by_label("Service time").select_option("GeneratedTokens")
+    page.get_by_label("Service time", exact=True).select_option("GeneratedTokens")
     page.get_by_label("Seconds of service time per unit").fill("0.02")
     page.get_by_role("button", name="Import", exact=True).click()
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))

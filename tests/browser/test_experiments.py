@@ -44,7 +44,7 @@ def test_four_strategies_are_compared_under_many_seeds_and_the_worst_cell_is_ope
     load.get_by_label("a list").check()
     load.get_by_label("Values", exact=True).fill("30 60 400")
     page.get_by_label("Seeds", exact=True).fill("4")
-    page.get_by_label("Duration", exact=True).fill("20")
+    page.get_by_role("textbox", name="Duration", exact=True).fill("20")
     expect(page.get_by_text("4 × 3 × 4 seeds = 48 replications across 12 configurations.")).to_be_visible()
     page.get_by_role("button", name="Start the experiment").click()
     said = result(page)
@@ -54,7 +54,7 @@ def test_four_strategies_are_compared_under_many_seeds_and_the_worst_cell_is_ope
     takes_everything_away(page, said)
     opens_the_worst_cell(page, said)
     page.goto("/runs/")
-    expect(page.get_by_role("row", name=re.compile("experiment, 12 cells"))).to_contain_text("done")
+    expect(page.get_by_role("row", name=re.compile("experiment, 12 configurations"))).to_contain_text("done")
 
 
 def reads_off_the_band(page: Page, said: dict) -> None:
@@ -143,7 +143,7 @@ def test_an_access_log_says_how_many_servers_it_needs_with_one_of_them_lost(page
     page.get_by_text("Settings shared by all configurations").click()
     page.get_by_label("Speed-up", exact=True).fill("1000")
     page.get_by_label("Mean service time", exact=True).fill("200")
-    page.get_by_label("Duration", exact=True).fill("150")
+    page.get_by_role("textbox", name="Duration", exact=True).fill("150")
     page.get_by_label("Latency threshold", exact=True).fill("3000")
     page.get_by_label("Maximum seeds", exact=True).fill("10")
     expect(page.get_by_text("to keep p99 below 3,000 ms with one server down?")).to_be_visible()

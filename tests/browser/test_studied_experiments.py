@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.test_experiments import result
 
 pytestmark = pytest.mark.proof
-OF_LOAD = re.compile(r"latenc|warm.up|stab(le|ility)|sizing|goodput|served|sustain|objective|\bSLO\b|requests", re.IGNORECASE)
+OF_LOAD = re.compile(r"(?<!fsync )latenc|warm.up|stab(le|ility)|sizing|goodput|served|sustain|objective|\bSLO\b|requests", re.IGNORECASE)
 
 
 def test_speculative_execution_experiment_and_opening_worst_seed(page):

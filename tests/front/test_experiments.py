@@ -67,7 +67,7 @@ def test_the_form_says_how_much_it_is_and_asks_for_what_was_picked(shown):
         ["600 60 %", "700 70 %", "800 80 %", "900 90 %", "percentages are relative to server capacity"])
     page.get_by_label("Seeds", exact=True).fill("5")
     expect(page.get_by_text("2 × 4 × 5 seeds = 40 replications across 8 configurations. About 1.8M requests.")).to_be_visible()
-    expect(page.get_by_text("Within limits: 8 of 1,000 cells, 40 of 2,000 replications, 1.8M of 100M requests.")).to_be_visible()
+    expect(page.get_by_text("Within limits: 8 of 1,000 configurations, 40 of 2,000 replications, 1.8M of 100M requests.")).to_be_visible()
     page.get_by_role("button", name="Start the experiment").click()
     page.wait_for_url("**/experiments/1/")
     assert asked == [("POST", "/api/experiments/", {

@@ -80,7 +80,7 @@ def test_a_port_that_is_taken_is_said_in_one_sentence(tmp_path):
         answer = subprocess.run([sys.executable, "-m", "distviz.supervisor"], cwd=ROOT, env=environment,
                                 capture_output=True, text=True, timeout=300)
     assert answer.returncode == 1
-    assert f"port {port} is taken" in answer.stderr and answer.stderr.count("\n") == 1
+    assert f"port {port} is already in use" in answer.stderr and answer.stderr.count("\n") == 1
 
 
 @pytest.mark.proof
