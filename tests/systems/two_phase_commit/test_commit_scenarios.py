@@ -41,7 +41,7 @@ def test_the_four_points(point, committed, doubt_s):
 
 
 @pytest.mark.parametrize(("point", "notes"), [
-    ("before-prepare", ["received no Prepare"]), ("all-voted-yes", ["no record of"]),
+    ("before-prepare", ["no Prepare arrived"]), ("all-voted-yes", ["no record of"]),
     ("decision-logged", ["is recovered from the log"]), ("some-told", ["reports the outcome of"])])
 def test_how_each_crash_ends(point, notes):
     rows = Told(builtin()[f"commit-crash-{point}"]).rows
