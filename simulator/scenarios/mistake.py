@@ -1,6 +1,10 @@
 """What is said to a person: sentences that can be told in another language, and the user's slips."""
 
+import re
 from collections.abc import Callable
+
+SPACE_IN_CHINESE = re.compile(r"(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])")
+"""Chinese sets a placeholder off with spaces, which are wrong where it is filled with a Chinese phrase."""
 
 
 class Phrase(str):
@@ -21,7 +25,9 @@ class Phrase(str):
     def say(self, translate: Callable[[str], str]) -> str:
         """The sentence in the language of `translate` (gettext, say)."""
         values = {name: _said(value, translate) for name, value in self.values.items()}
-        return translate(self.template).format(**values) if values else translate(self.template)
+        text = translate(self.template).format(**values) if values else translate(self.template)
+        nested = any(isinstance(value, Phrase) for value in self.values.values())
+        return SPACE_IN_CHINESE.sub("", text) if nested else text
 
     def __reduce__(self):
         """Copies and pickles keep template and values."""

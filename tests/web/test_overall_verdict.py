@@ -34,4 +34,4 @@ def test_the_command_and_rest_agree_on_a_log(tmp_path, boss, plant, models, code
     found, = boss.post("/api/judge/", json.dumps(body), content_type="application/json").json()["histories"]
     assert (exited, found["verdict"]) == (code, verdict)
     assert all(f"{row['model']}: {row['verdict']}. {row['said']}" in printed and row["unseen"] == unseen for row in found["verdicts"])
-    assert ("unseen: 2 (operations 2)" in printed) == bool(unseen)
+    assert ("acknowledged records never read: 2 (see operation 2)" in printed) == bool(unseen)

@@ -18,6 +18,7 @@ from simulator.judges.transactions.anomaly import (
 )
 from simulator.judges.transactions.judging import STEPS, judge
 from simulator.runs import Phrase
+from simulator.runs.histories.sentences import sentence
 
 LEVELS = {
     STRICT_SERIALIZABLE: N_("Strict serializable"), SERIALIZABLE: N_("Serializable"), SNAPSHOT_ISOLATION: N_("Snapshot isolation"),
@@ -34,14 +35,14 @@ def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> 
     rows = []
     for verdict in result.verdicts:
         row = verdict.row()
-        sentence = Phrase(row.pop("template"), **row.pop("values"))
-        rows.append({"model": row["model"], "title": Phrase(LEVELS[row["model"]]), "verdict": row["verdict"], "sentence": sentence} | row)
+        text = sentence(row.pop("template"), row.pop("values"))
+        rows.append({"model": row["model"], "title": Phrase(LEVELS[row["model"]]), "verdict": row["verdict"], "sentence": text} | row)
     return {"verdicts": rows, "isolation": [_anomaly(anomaly, result.counts.get(anomaly.name, 1)) for anomaly in result.anomalies]}
 
 
 def _anomaly(anomaly: Anomaly, count: int) -> dict[str, object]:
     return {"name": anomaly.name, "title": Phrase(anomaly.title or TITLES[anomaly.name]),
-            "sentence": Phrase(anomaly.template, **anomaly.values),
+            "sentence": sentence(anomaly.template, anomaly.values),
             "count": max(1, count),
             "transactions": list(dict.fromkeys(anomaly.concerned)), "steps": [_step(link) for link in anomaly.links],
             "smallest": anomaly.smallest}
@@ -49,4 +50,4 @@ def _anomaly(anomaly: Anomaly, count: int) -> dict[str, object]:
 
 def _step(link: Link) -> dict[str, object]:
     return {"source": link.source, "target": link.target, "kind": link.kind, "key": link.key, "inferred": link.inferred,
-            "sentence": Phrase(link.template, **link.values)}
+            "sentence": sentence(link.template, link.values)}

@@ -18,6 +18,7 @@ from simulator.runs.histories.uploads import NO_HINTS, UploadedHistory, Hints, h
 from simulator.runs.histories.files import Text, texts
 from simulator.runs.histories.isolation import LEVELS, levels
 from simulator.runs.histories.overall import overall
+from simulator.runs.histories.sentences import sentence
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.runs.runs.presentation import operations
@@ -55,8 +56,8 @@ def _judge(found: list[UploadedHistory], models: Sequence[str]) -> list[dict]:
         raise Mistake("history", Phrase(N_("Too many histories to check at once: {count:,} (the limit is {most:,})."), count=len(found), most=HISTORIES_AT_MOST), status=413)
     count = sum(len(one.history.operations) for one in found)
     if count > OPERATIONS_AT_MOST:
-        sentence = N_("Too many operations to check here: {count:,} (the limit is {most:,}). Use manage.py judge for larger histories.")
-        raise Mistake("history", Phrase(sentence, count=count, most=OPERATIONS_AT_MOST), status=413)
+        template = N_("Too many operations to check here: {count:,} (the limit is {most:,}). Use manage.py judge for larger histories.")
+        raise Mistake("history", Phrase(template, count=count, most=OPERATIONS_AT_MOST), status=413)
     return [shown(one) | judgement(one, models, len(found)) for one in found]
 
 
@@ -107,14 +108,8 @@ def judged(history: History, models: Sequence[str] = MODELS, steps: int = STEPS)
 
 def _row(verdict: Verdict, titles: dict[str, str]) -> dict:
     row = verdict.row()
-    sentence = _phrase(row.pop("template"), row.pop("values"))
-    return {"model": row["model"], "title": Phrase(titles[row["model"]]), "verdict": row["verdict"], "sentence": sentence} | row
-
-
-def _phrase(template: str, values: dict) -> Phrase:
-    """A sentence; one of its values may be another one."""
-    return Phrase(template, **{name: _phrase(**value) if isinstance(value, dict) and set(value) == {"template", "values"} else value
-                               for name, value in values.items()})
+    text = sentence(row.pop("template"), row.pop("values"))
+    return {"model": row["model"], "title": Phrase(titles[row["model"]]), "verdict": row["verdict"], "sentence": text} | row
 
 
 def verdicts(run: Run) -> dict:

@@ -19,6 +19,8 @@ from simulator.runs.histories.files import of_folder, texts
 TEXT_BYTES = 1024 * 1024 * 1024
 """Of all histories in one archive."""
 CODES = {"yes": 0, "no": 1, "unknown": 2}
+ANOMALIES = {"stale": "stale reads", "lost": "lost writes", "duplicated": "duplicated writes", "unseen": "acknowledged records never read"}
+ENDINGS = {"ok": "completed", "fail": "failed"}
 
 
 class Command(BaseCommand):
@@ -96,7 +98,8 @@ def _lines(answer: dict):
     for kind, ids in answer["anomalies"].items():
         if ids:
             count = next((row[kind] for row in answer["verdicts"] if kind in row), len(ids))  # one operation may send several unseen records
-            yield f"{kind}: {count:,} (operations {', '.join(map(str, ids[:10]))}{', ...' if len(ids) > 10 else ''})"
+            listed = ", ".join(map(str, ids[:10])) + (", ..." if len(ids) > 10 else "")
+            yield f"{ANOMALIES[kind]}: {count:,} (see {'operation' if len(ids) == 1 else 'operations'} {listed})"
 
 
 def _counted(count: int, what: str) -> str:
@@ -107,6 +110,8 @@ def _told(row: dict) -> str:
     """One operation in a line."""
     values = [f"key {row['key']}"] if row["key"] is not None else []
     values += [f"value {json.dumps(row['value'])}"] if row["value"] is not None else []
-    values += [f"got {json.dumps(row['result'])}"] if row["f"] in (*ANSWERED, "poll", "send") and row["outcome"] == "ok" else []
-    ended = f"{row['outcome']} at {row['completed_ns']}" if row["completed_ns"] is not None and row["outcome"] != "info" else "outcome unknown"
-    return f"{row['id']}: {' '.join([row['client'], row['f'], ', '.join(values)]).strip()} ({row['invoked_ns']}, {ended})"
+    values += [f"returned {json.dumps(row['result'])}"] if row["f"] in (*ANSWERED, "poll", "send") and row["outcome"] == "ok" else []
+    known = row["completed_ns"] is not None and row["outcome"] in ENDINGS
+    ended = f"{ENDINGS[row['outcome']]} at {row['completed_ns']}" if known else "outcome unknown"
+    client = f"client {row['client']}" if row["client"].isdecimal() else row["client"]
+    return f"operation {row['id']} by {client}: {', '.join([row['f'], *values])} (invoked at {row['invoked_ns']}, {ended})"
