@@ -342,6 +342,7 @@ def test_the_command_hunts_for_histories_too(tmp_path, capsys):
     call_command("hunt", str(file), "--seeds", "5", "--model", "linearizable")
     out = capsys.readouterr().out
     assert "histories that violate linearizable: " in out and "minimal schedule: " in out
+    assert "failing seed: " in out and " 1 attempts" not in out
 
 
 def test_a_scenario_that_goes_takes_no_hunt_along(who, hunt):
@@ -361,4 +362,5 @@ def test_the_command_hunts_without_any_service(tmp_path, capsys):
         name: expected()[name] for name in ("done", "violations", "properties")}
     assert said["shrunk"]["state"] == "done"
     call_command("hunt", str(path), "--seeds", "20")
-    assert "violations: 0 of 20" in capsys.readouterr().out
+    out = capsys.readouterr().out
+    assert "violations: 0 of 20" in out and "invariant agreement: not violated" in out

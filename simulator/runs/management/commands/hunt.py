@@ -20,7 +20,7 @@ CHUNK = 50
 
 
 class Command(BaseCommand):
-    """The path of every Hunt: search, worst seed, minimal schedule."""
+    """The path of every Hunt: search, failing seed, minimal schedule."""
 
     help = "Run a scenario with many seeds under random fault injection. Report how often an invariant is violated, and a minimal fault schedule."
     requires_system_checks = []
@@ -76,7 +76,7 @@ class Command(BaseCommand):
             tally = hunting.merged(tally, hunting.search(document, seeds[start:start + CHUNK], model=model))
             if sys.stderr.isatty() and time.monotonic() - told > 1:
                 told = time.monotonic()
-                self.stderr.write(f"{tally['done']:,} of {len(seeds):,} seeds, {tally['violations']:,} violations", ending="\r")
+                self.stderr.write(f"{tally['done']:,} of {len(seeds):,} seeds, {_counted(tally['violations'], 'violation')}", ending="\r")
         return tally
 
 
@@ -95,12 +95,17 @@ def _json(found: dict) -> str:
     return json.dumps(found, indent=1, ensure_ascii=False, allow_nan=False)
 
 
+def _counted(count: int, noun: str) -> str:
+    return f"{count:,} {noun}{'' if count == 1 else 's'}"
+
+
 def _lines(found: dict, document: "ScenarioDocument"):
     """What was found, for a person."""
     from simulator.runs.told import told
 
     low, high = found["interval"]
-    yield f"violations: {found['violations']:,} of {found['done']:,} seeds ({found['rate']:.3%}; 95 % CI: {low:.3%} to {high:.3%})"
+    seeds = _counted(found["done"], "seed")
+    yield f"violations: {found['violations']:,} of {seeds} ({found['rate']:.3%}; 95 % CI: {low:.3%} to {high:.3%})"
     yield f"events: {found['events']:,}"
     if found["model"]:
         yield f"histories that violate {found['model']}: {found['violations']:,}"
@@ -108,16 +113,18 @@ def _lines(found: dict, document: "ScenarioDocument"):
         if one.always and found["model"]:
             continue  # it was not looked at
         count = found["properties" if one.always else "reached"].get(one.key, 0)
-        yield f"{'violated' if one.always else 'reached'}: {one.key}: {count:,}"
+        kind, outcome = ("invariant", "violated") if one.always else ("coverage check", "reached")
+        yield f"{kind} {one.key}: {outcome} in {count:,} of {seeds}" if count else f"{kind} {one.key}: not {outcome}"
     small = found["shrunk"]
     if small is None:
         return
     worst = found["earliest"][0]
-    yield f"worst seed: {worst['seed']}: {told(worst)} (at {worst['at_ns'] / 1e9:.9f} s)"
+    yield f"failing seed: {worst['seed']}: {told(worst)} (at {worst['at_ns'] / 1e9:.9f} s)"
     if small["state"] == "lost":
         yield "minimal schedule: none; the violation does not recur when the faults are replayed without the nemesis"
         return
-    yield f"minimal schedule: {len(small['actions'])} of {len(small['schedule'])} actions, after {small['tried']} attempts"
+    actions, attempts = _counted(len(small["schedule"]), "action"), _counted(small["tried"], "attempt")
+    yield f"minimal schedule: {len(small['actions'])} of {actions}, after {attempts}"
     for action in small["actions"]:
         params = " ".join(f"{name}={value}" for name, value in action["params"].items())
         yield f"  {action['at_ns'] / 1e9:.9f} s  {' '.join(filter(None, (action['kind'], action['target'], params)))}"
