@@ -5,9 +5,9 @@ import { computed, html, useMemo } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { barred } from "./actions.js";
-import { against, groupsText, groupsWithout, partsOf } from "./partition_groups.js";
+import { LINKS_AT_MOST, against, groupsText, groupsWithout, partsOf } from "./partition_groups.js";
 
-const TOLD_AT_MOST = 7;
+const TOLD_AT_MOST = 4;
 const CLOSED_PX = 44;
 const LASSO_FROM_PX = 220; // a shorter stroke that ends where it began is a line that was drawn back
 
@@ -88,11 +88,11 @@ function linksWords(links) {
   return links.map(({ a, b, both }) => `${a} ${both ? "↮" : "↛"} ${b}`).join(", ");
 }
 
-/** The groups one after the other; the largest is not told node by node where there are many. */
-function said(groups) {
-  const largest = groups.reduce((most, group) => (group.length > most.length ? group : most));
-  const told = (group) => (group === largest && group.length > TOLD_AT_MOST ? t("the other {count}", { count: number(group.length) }) : group.join(", "));
-  return [...groups].sort((a, b) => (a === largest && a.length > TOLD_AT_MOST) - (b === largest && b.length > TOLD_AT_MOST)).map(told).join("  |  ");
+/** The groups, smallest first, so that an isolated node is named before the text is cut off. A large majority is only counted. */
+function said(groups, counted = (count) => t("the other {count}", { count })) {
+  const sorted = [...groups].sort((a, b) => a.length - b.length);
+  const told = (group) => (group === sorted.at(-1) && group.length > TOLD_AT_MOST ? counted(number(group.length)) : group.join(", "));
+  return sorted.map(told).join("  |  ");
 }
 
 /** Says that the network is cut, and heals it. */
@@ -112,8 +112,9 @@ export function CutChip({ desk, acting, index }) {
 
 function cutWords(frame) {
   if (!frame?.cut?.length) return "";
-  const { groups, links } = partsOf(present(frame), frame.cut);
+  const { groups, partial, links } = partsOf(present(frame), frame.cut);
+  if (partial) return t("partial network partition: {groups}", { groups: said(groups, (count) => t("{count} nodes", { count })) });
   if (groups) return t("network partition: {groups}", { groups: said(groups) });
-  if (links.length > 3) return t("{count} links are down", { count: number(links.length) });
+  if (links.length > LINKS_AT_MOST) return t("{count} links are down", { count: number(links.length) });
   return t("link failure: {links}", { links: linksWords(links) });
 }

@@ -4,6 +4,7 @@ import { sidesOf } from "../trace/parted.js";
 
 const GROUPS_AT_MOST = 12;
 const SIDES_AT_MOST = 24;
+export const LINKS_AT_MOST = 3;
 
 /** The groups that remain when every pair of `pairs` ([a, b], both ways) is cut: the largest sets of `ids` in which
  *  no pair is cut, in the order of `ids`; null where they are too many to be said. */
@@ -49,12 +50,17 @@ export function against(ids, inside) {
 }
 
 /** How directed cuts [[a, b], ...] are to be said: {groups} where they are a partition of `ids`, else {links}: the
- *  pairs, each with whether it is cut both ways. */
+ *  pairs, each with whether it is cut both ways. Nodes that still reach everyone are left out of the groups, which are then `partial`;
+ *  if only a few links are down, these are listed instead. */
 export function partsOf(ids, cut) {
   const directed = new Set(cut.map(([a, b]) => `${a} ${b}`));
   const oneWay = cut.some(([a, b]) => !directed.has(`${b} ${a}`));
   const groups = oneWay ? null : groupsWithout(ids, cut);
-  if (groups && groups.length > 1 && groups.length <= 4) return { groups };
+  if (groups && groups.length > 1 && groups.length <= 4) {
+    const affected = new Set(cut.flat());
+    if (ids.every((id) => affected.has(id))) return { groups };
+    if (cut.length > 2 * LINKS_AT_MOST) return { groups: groups.map((group) => group.filter((id) => affected.has(id))), partial: true };
+  }
   const places = new Map(ids.map((id, place) => [id, place]));
   const pairs = cut.filter(([a, b]) => !directed.has(`${b} ${a}`) || places.get(a) < places.get(b));
   return { links: pairs.map(([a, b]) => ({ a, b, both: directed.has(`${b} ${a}`) })) };
