@@ -6,7 +6,7 @@ from collections import defaultdict
 NUMBER = r"\d+(?:,\d{3})*(?:\.\d+)?"
 COUNTERS = {
     "Nodes up": "nodes_up", "messages in flight": "in_flight", "Messages in flight": "in_flight", "Operations in progress": "in_progress",
-    "waiting": "queued", "Queued requests": "queued", "in service": "busy", "ok": "ok", "failed": "failed", "in the system": "in_system",
+    "queued": "queued", "Queued requests": "queued", "in service": "busy", "ok": "ok", "failed": "failed", "in the system": "in_system",
 }
 """Labels in the inspector and the transport bar, other than gauge titles."""
 HEADLINES = {
@@ -71,7 +71,7 @@ def _line(lane: dict, label: str) -> list[str]:
 
 
 def _load_balancer(lane):
-    for label, name in (("waiting", "queued"), ("in service", "busy"), ("ok", "ok"), ("failed", "failed"), ("in system", "in_system")):
+    for label, name in (("queued", "queued"), ("in service", "busy"), ("ok", "ok"), ("failed", "failed"), ("in system", "in_system")):
         yield from ((name, "hub", text) for text in _line(lane, label)[:1] if text[-1].isdigit())
     cards = {at["text"]: next((text for text in _line(lane, at["text"]) if re.fullmatch(NUMBER, text)), None)
              for at in lane["canvas"] if re.fullmatch(r"server-\d+", at["text"])}

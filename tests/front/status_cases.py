@@ -66,7 +66,7 @@ CASES = {
         rf"Overload: db is saturated; {N} requests are queued at app, whose threads are blocked on downstream calls\."),
     "slow worker": (
         diagram(20, 50, [JOBS, service("worker", work(40))]), 18, "failed",
-        rf"Overload: worker is saturated; {N} messages are queued at jobs\."),
+        rf"Overload: worker is saturated; {N} messages are queued in jobs\."),
     "slow dependency": (
         TIMING_OUT, 8, "failed",
         rf"Outage: no request has succeeded yet; {N} requests are queued at app; ext is too slow, so calls time out\."),
@@ -89,6 +89,10 @@ CASES = {
     "dead servers": (
         scenario("load_balancer", 10, BALANCER, *crash(3, "server-0", "server-1")), 8, "failed",
         rf"Outage: no server is running; no request has succeeded for {N} s; server-0 and server-1 are down.*"),
+    "crash empties the long queue": (
+        scenario("load_balancer", 6, BALANCER | {"servers": [{"count": 1}, {"count": 1, "speed": 0.01}], "timeout_ms": None},
+                 *crash(5, "server-1")), 5, "unknown",
+        rf"Degraded: server-1 is down but still in rotation; {N} requests/s, 0 queued\."),
     "dead balancer": (
         scenario("load_balancer", 10, BALANCER, *crash(3, "balancer-0")), 8, "failed", "Outage: no load balancer is running.*"),
     "first election": (scenario("raft", 2, {}), 0.02, "ok", "Starting: the first leader has not been elected yet.*"),

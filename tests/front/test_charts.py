@@ -106,6 +106,10 @@ def test_the_results_name_every_number(charts):
     page = charts()
     results = page.get_by_role("region", name="Results")
     expect(results).to_contain_text("Load sustained: all queues are stable.")
+    expect(results).to_contain_text("Little's law: 1.23 requests in the system =")
+    unstable = page.evaluate("""async () => (await import("/static/distviz/systems/load_balancer/results/outcome_traffic.js"))
+      .littlesLaw({ stable: false, little: { l: 27.7, lambda_per_s: 94.6, w_s: 0.225, error: 0.23 } })""")
+    assert unstable.startswith("Little's law needs a steady state") and "=" not in unstable
     for text in ("19,366", "41.4 ms", "62.2 ms", "71.2 %", "0.999", "0123456789abcdef"):
         expect(results.get_by_text(text).first).to_be_visible()
     expect(results.get_by_role("link", name="requests (CSV)")).to_have_attribute("href", "/api/runs/00000000-0000-0000-0000-000000000000/requests.csv")

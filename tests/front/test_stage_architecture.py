@@ -28,10 +28,11 @@ def test_results_list_applicable_and_violated_invariants_or_all_by_default(page,
     fake = FakeCluster("architecture-hotel-search")
     (summary,) = (run["summary"] for run in fake.runs.values())
     every = [check for check in fake.system["properties"] if not check["when"]]
-    held, broken, *_others = (check for check in every if check["always"])
+    held, broken, earlier, *_others = (check for check in every if check["always"])
     breach = {"property": broken["key"], "at_ns": 1_000_000_000, "template": "It broke.", "values": {}}
     summary.pop("promises", None)
-    for more, listed in (({}, every), ({"promises": [held["key"]], "breaches": [breach]}, [held, broken])):
+    breaches = [breach, breach | {"property": earlier["key"], "at_ns": 500_000_000}]
+    for more, listed in (({}, every), ({"promises": [held["key"]], "breaches": breaches}, [earlier, broken, held])):
         summary.update(more)
         fake.open(page, site)
         page.get_by_role("tab", name="Results").click()

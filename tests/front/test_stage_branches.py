@@ -78,11 +78,11 @@ def test_interpolated_counts_are_marked_approximate(page, site, stride, t_s, wor
     fake.payloads = {id: [with_stride(payload, stride) for payload in payloads] for id, payloads in fake.payloads.items()}
     fake.open(page, site, t_ns=round(t_s * S))
     inspector = page.get_by_role("complementary", name="Inspector")
-    expect(inspector.get_by_role("row", name="waiting")).to_have_text(re.compile(rf"^waiting{words}\d+$"))
+    expect(inspector.get_by_role("row", name="queued")).to_have_text(re.compile(rf"^queued{words}\d+$"))
     if not words:
         expect(inspector.get_by_role("row", name="sent")).not_to_contain_text("about")
     page.keyboard.press("ArrowRight")
-    expect(inspector.get_by_role("row", name="waiting")).not_to_contain_text("about")
+    expect(inspector.get_by_role("row", name="queued")).not_to_contain_text("about")
 
 
 @pytest.mark.proof

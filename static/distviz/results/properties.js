@@ -32,12 +32,19 @@ function applies(when, config) {
 export function Properties({ lane, system, open, seek, only = ["broken", "held", "reached", "open"] }) {
   lane.store.revision.value; // a promise may be broken in the next Segment
   const going = isGoing(lane.run);
-  return html`<ul class="promises">${standing(lane, system).filter(({ state }) => only.includes(state)).map((one) => html`<li key=${one.key} class=${`promise ${one.state}`}>
+  const shown = violationsFirst(standing(lane, system).filter(({ state }) => only.includes(state)));
+  return html`<ul class="promises">${shown.map((one) => html`<li key=${one.key} class=${`promise ${one.state}`}>
     <span class="promise-sign" aria-hidden="true"></span>
     <div><p><b>${stateWords(one, going, lane.run.duration_ns)}</b> ${one.sentence}</p>
       ${one.breach && html`<p class="promise-how">${say(one.breach.template, one.breach.values)}
         ${open && html` <button type="button" class="link-button" onClick=${() => open(one.breach)}>${t("Jump there and explain")}</button>`}</p>`}
       ${one.state === "reached" && seek && html`<p class="promise-how"><button type="button" class="link-button" onClick=${() => seek(one.at_ns)}>${t("Jump to this time")}</button></p>`}</div></li>`)}</ul>`;
+}
+
+/** The violated invariants in order of time, then the other properties in the order of the system. */
+function violationsFirst(properties) {
+  const violated = properties.filter(({ state }) => state === "broken").sort((a, b) => a.at_ns - b.at_ns);
+  return [...violated, ...properties.filter(({ state }) => state !== "broken")];
 }
 
 function stateWords({ state, at_ns, always }, going, duration_ns) {

@@ -81,7 +81,7 @@ function backlog(store, t_ns, { at, count }, saturated, depth) {
   const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down", ...FAILING].includes(saturated.resource);
   const values = { count: number(count), at: displayName(at.name), component: saturated && displayName(saturated.component.name) };
   const queued = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} is hanging", "{count} requests to {at} are hanging", count, values)
-    : at.kind === "queue" ? tn("{count} message is queued at {at}", "{count} messages are queued at {at}", count, values)
+    : at.kind === "queue" ? tn("{count} message is queued in {at}", "{count} messages are queued in {at}", count, values)
     : tn("{count} request is queued at {at}", "{count} requests are queued at {at}", count, values);
   const fact = !working ? queued
     : saturated.component === at && at.kind !== "queue" ? tn("{at} is saturated, with {count} request queued", "{at} is saturated, with {count} requests queued", count, values)

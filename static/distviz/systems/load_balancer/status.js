@@ -69,8 +69,9 @@ function backlog(store, { t_ns, servers, queue, queued }) {
   };
   const window_ns = windowOf(store);
   const long = latched(store, t_ns, (at_ns) => switched(Math.min(past(at_ns).depth, past(at_ns - window_ns / 2).depth) >= 1 || past(at_ns).depth >= 3, past(at_ns).depth < 0.5));
-  if (!queued || !(long || depth(queue, queued) >= 3)) return null;
-  const growing = latched(store, t_ns, (at_ns) => {
+  const current = depth(queue, queued); // the samples lag behind: a crash empties a queue at once
+  if (current < 0.25 || !(long || current >= 3)) return null;
+  const growing = current >= 0.75 && latched(store, t_ns, (at_ns) => {
     const [now, before, earlier, earliest] = [0, 1, 2, 3].map((windows) => past(at_ns - windows * window_ns));
     const draining = now.queued < 0.6 * earlier.queued || (now.queued < before.queued && before.queued < earlier.queued && earlier.queued < earliest.queued);
     return switched(now.depth >= 3 && now.queued > before.queued && now.queued > 1.1 * earliest.queued, now.depth < 1.5 || draining);
@@ -78,7 +79,7 @@ function backlog(store, { t_ns, servers, queue, queued }) {
   const place = queue.reduce((most, count, index) => (count > queue[most] ? index : most), 0);
   const longest = Math.round(queue[place]);
   const values = { server: servers[place].id, count: number(queued), there: number(longest), others: number(Math.max(0, queued - longest)) };
-  if (servers.length > 1 && longest > queued / 2) {
+  if (servers.length > 1 && longest > Math.max(1, queued / 2)) {
     return growing ? finding(FAILED, t("{server} cannot keep up: {there} requests are queued there and {others} at other servers", values), { label: t("Overload") })
       : finding(DEGRADED, t("{there} requests are queued at {server} and {others} at other servers", values));
   }

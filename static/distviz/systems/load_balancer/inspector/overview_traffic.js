@@ -20,7 +20,7 @@ export function Overview({ desk, node }) {
     each(t("sent"), ({ totals, exact }) => about(number(totals.sent), exact)), each(t("ok"), ({ totals, exact }) => about(number(totals.ok), exact)),
     each(t("failed"), ({ totals, exact }) => about(number(totals.failed), exact)),
     each(t("in the system"), (one) => about(number(one.in_system), one.exact)),
-    each(t("waiting"), (one) => about(number(one.queued), one.steady)), each(t("in service"), (one) => about(number(one.busy_total), one.steady)),
+    each(t("queued"), (one) => about(number(one.queued), one.steady)), each(t("in service"), (one) => about(number(one.busy_total), one.steady)),
     each(t("slots in use"), (one) => about(percent(one.busy_total / slotsOf(one)).replace(" ", "\u00a0"), one.steady)),
     each(t("arrivals"), (one) => t("{rate}/s", { rate: three(one.rate_per_s) })),
   ];

@@ -18,7 +18,7 @@ export function Server({ desk, id, t_ns }) {
   const each = (name, value) => ({ name, values: views.map((view) => (view ? value(view) : null)) });
   const rows = [
     each(t("state"), ({ server }) => condition(server)),
-    each(t("waiting"), ({ queue, server }) => (server.queue_limit === null ? number(queue) : t("{queue} of {limit}", { queue: number(queue), limit: number(server.queue_limit) }))),
+    each(t("queued"), ({ queue, server }) => (server.queue_limit === null ? number(queue) : t("{queue} of {limit}", { queue: number(queue), limit: number(server.queue_limit) }))),
     each(t("in service"), ({ busy, server }) => t("{busy} of {slots}", { busy: number(busy), slots: number(server.slots) })),
     each(t("in flight, by the balancer's count"), ({ flying }) => number(flying)),
     each(t("recent utilisation"), ({ recent }) => percent(recent.utilisation)),
@@ -71,6 +71,6 @@ export function statusOf({ outcome, leg }) {
     overflow: t("breaker open"), limited: t("rate limited"), shed: t("shed"), cancelled: t("cancelled"),
     dropped: t("dropped"), lost: t("lost"),
   };
-  const going = { TO_BALANCER: t("in transit"), TO_SERVER: t("in transit"), QUEUED: t("waiting"), IN_SERVICE: t("in service"), TO_CLIENTS: t("returning") };
+  const going = { TO_BALANCER: t("in transit"), TO_SERVER: t("in transit"), QUEUED: t("queued"), IN_SERVICE: t("in service"), TO_CLIENTS: t("returning") };
   return ended[outcome] ?? going[leg] ?? t("in the system");
 }

@@ -77,7 +77,7 @@ function onlyHub(shown, run, front) {
 function rowsOf({ in_system, queued, busy_total: busy, exact, steady }) {
   return [
     counter(t("in system"), in_system, "", exact),
-    counter(t("waiting"), queued, "", steady),
+    counter(t("queued"), queued, "", steady),
     { ...counter(t("in service"), busy, "", steady), minor: true },
   ];
 }

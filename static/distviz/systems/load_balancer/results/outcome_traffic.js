@@ -67,15 +67,21 @@ function Numbers({ summary }) {
   </div>`;
 }
 
+/** The law is shown as an equation only if the run is in a steady state, where both sides agree. */
+export function littlesLaw({ little: { l, lambda_per_s, w_s, error }, stable }) {
+  const values = { l: three(l), rate: three(lambda_per_s), wait: span(w_s * 1e9), error: percent(error, 2) };
+  if (stable !== false && error <= 0.05) {
+    return t("Little's law: {l} requests in the system = {rate}/s × {wait}; the two sides of the equation differ by {error}.", values);
+  }
+  return t("Little's law needs a steady state: the mean number of requests in the system ({l}) differs from {rate}/s × {wait} by {error}.",
+    values);
+}
+
 function Proof({ run, summary }) {
   const { little } = summary;
   const values = { span: span(summary.span_s * 1e9), warm_up: span(summary.warm_up_s * 1e9), count: number(summary.latency_ms.count) };
   const measured = summary.warm_up_s ? t("Based on {count} responses, measured over {span} after a warm-up of {warm_up}.", values) : t("Based on {count} responses, measured over {span}.", values);
-  const balance = little?.lambda_per_s > 0
-    ? t("Little's law: {l} requests in the system = {rate}/s × {wait}; the two sides of the equation differ by {error}.", {
-      l: three(little.l), rate: three(little.lambda_per_s), wait: span(little.w_s * 1e9), error: percent(little.error, 2),
-    })
-    : "";
+  const balance = little?.lambda_per_s > 0 ? littlesLaw(summary) : "";
   return html`<div class="results-proof">
     <p>${measured}</p>
     <p>${balance}</p>
