@@ -11,6 +11,10 @@ SAY = """async ([times, value, name]) => {
   learnTimes({ times });
   return [valueText(value, name), fullText(value, name)];
 }"""
+FILL = """async (names) => {
+  const { fill } = await import("/static/distviz/lib/text.js");
+  return names.map((nodes) => fill("{nodes} 处于存疑状态", { nodes }));
+}"""
 BREAK = """async () => {
   const { Scene } = await import("/static/distviz/spacetime/scene.js");
   window.mend = ((gather) => () => (Scene.prototype.gather = gather))(Scene.prototype.gather);
@@ -27,6 +31,7 @@ def test_a_number_is_a_time_where_the_system_says_so(page, site, times, value, n
     page.goto(f"{site}/tests/front/charts/blank.html")
     said = page.evaluate(SAY, [times, value, name])
     assert said[0] == short and full in (None, said[1])
+    assert page.evaluate(FILL, ["3 个参与者", "server-0"]) == ["3 个参与者处于存疑状态", "server-0 处于存疑状态"]
 
 
 @pytest.mark.proof

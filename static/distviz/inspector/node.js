@@ -3,6 +3,8 @@
 import { moment, span } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t, tn } from "../lib/text.js";
+import { plainWord } from "../marks/field_labels.js";
+import { NAMES_OF_STATUS } from "../marks/fields.js";
 import { condition } from "../marks/node.js";
 import { partOf } from "../marks/times.js";
 import { fieldWords, same } from "../marks/value.js";
@@ -70,17 +72,18 @@ function Field({ desk, name, node, gone, index, since }) {
   const differs = !gone && durable && !same(node.fields[name], node.durable[name]);
   const parts = partsOf(value);
   const log = isLog(value);
+  const text = NAMES_OF_STATUS.includes(name) && typeof value === "string" ? plainWord(value) : fullText(value, name);
   const apart = parts?.length > 0 && !log && (!Array.isArray(value) || fullText(value).length > SHORT);
   return html`<div class=${`${gone && !durable ? "lost" : ""} ${log ? "wide" : ""}`}>
     <dt>${fieldWords(name)}${durable && html`<small class=${`disk ${differs ? "behind" : ""}`}>${differs ? t("not on disk yet") : t("on disk")}</small>`}</dt>
-    <dd>${gone && !durable ? html`<span class="quiet-text">${t("lost")}</span>` : log ? html`<${Records} list=${value} />` : apart ? html`<${Parts} ...${{ desk, parts, of: name, since, index, node }} />` : html`<span class="value">${fullText(value, name)}</span>`}
+    <dd>${gone && !durable ? html`<span class="quiet-text">${t("lost")}</span>` : log ? html`<${Records} list=${value} />` : apart ? html`<${Parts} ...${{ desk, parts, of: name, since, index, node }} />` : html`<span class="value">${text}</span>`}
       ${differs && html`<p class="on-disk"><span>${t("disk")}</span> ${log ? tn("{count} entry", "{count} entries", node.durable[name]?.length ?? 0) : html`<${Value} value=${node.durable[name]} name=${name} depth=${2} />`}</p>`}
       ${!gone && since && !apart && html`<${Since} ...${{ desk, since, index, node }} />`}</dd></div>`;
 }
 
 /** The parts of a record, each with the moment since which it is so: who is in doubt, and since when. */
 function Parts({ desk, parts, of, since, index, node }) {
-  return html`<ul class="plain node-parts">${parts.slice(-20).map(([name, part]) => html`<li key=${name}><b>${name}</b> ${partsOf(part) && !Array.isArray(part) ? html`<span class="flow"><${Flow} record=${part} name=${partOf(of, name)} /></span>` : html`<${Value} value=${part} name=${partOf(of, name)} depth=${1} />`}
+  return html`<ul class="plain node-parts">${parts.slice(-20).map(([name, part]) => html`<li key=${name}><b>${/^[a-z_]+$/.test(name) ? fieldWords(name) : name}</b> ${partsOf(part) && !Array.isArray(part) ? html`<span class="flow"><${Flow} record=${part} name=${partOf(of, name)} /></span>` : html`<${Value} value=${part} name=${partOf(of, name)} depth=${1} />`}
     ${since?.parts.has(name) && html`<${Since} desk=${desk} since=${since.parts.get(name)} index=${index} node=${node} />`}</li>`)}
     ${parts.length > 20 && html`<li class="quiet-text">${t("and {count} earlier", { count: parts.length - 20 })}</li>`}</ul>`;
 }

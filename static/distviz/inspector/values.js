@@ -20,11 +20,11 @@ export function fullText(value, name = "") {
   if (typeof value === "boolean") return value ? t("yes") : t("no");
   if (typeof value === "number") return fieldNumber(value, name);
   if (typeof value === "string") return ENCODED.test(value) ? `${value.slice(0, 24)}…` : value;
-  if (Array.isArray(value)) return value.length ? value.map((one) => fullText(one, name)).join(t(", ")) : t("nothing");
+  if (Array.isArray(value)) return value.length ? value.map((one) => fullText(one, name)).join(t(", ")) : t("none");
   if (isBallot(value)) return t("{number} from {node}", { number: number(value.number), node: value.node });
   const entries = Object.entries(value);
   if (entries.length && entries.every(([, one]) => one === true)) return entries.map(([name]) => name).join(t(", ")); // a set
-  return entries.length ? entries.map(([key, one]) => `${fieldWords(key)}: ${fullText(one, partOf(name, key))}`).join(t(", ")) : t("nothing");
+  return entries.length ? entries.map(([key, one]) => `${fieldWords(key)}: ${fullText(one, partOf(name, key))}`).join(t(", ")) : t("none");
 }
 
 /** A value with its parts below each other where one line would not do. */

@@ -1,5 +1,7 @@
 // Visible texts, in the reader's language.
 
+const HAN = /[\u4e00-\u9fff]/;
+
 /** The text in the page's language, with {name} replaced from `values`. The first argument is
  *  always a literal, so that the catalogue test can find it. */
 export function t(text, values = {}) {
@@ -13,7 +15,13 @@ export function tn(one, many, count, values = {}) {
   return fill(chosen, { count, ...values });
 }
 
-/** `pattern` with every {name} replaced by values[name]; unknown names stay as they are. */
+/** `pattern` with every {name} replaced by values[name]; unknown names stay as they are. Chinese sets a placeholder off with
+ *  spaces, for Latin names and numbers; such a space is dropped where the value puts a Chinese character next to it. */
 export function fill(pattern, values) {
-  return pattern.replace(/\{(\w+)\}/g, (whole, name) => (name in values ? String(values[name]) : whole));
+  return pattern.replace(/( ?)\{(\w+)\}( ?)/g, (whole, before, name, after, at) => {
+    if (!(name in values)) return whole;
+    const value = String(values[name]);
+    const space = (text, left, right) => (text && HAN.test(left ?? "") && HAN.test(right ?? "") ? "" : text);
+    return space(before, pattern[at - 1], value[0]) + value + space(after, value.at(-1), pattern[at + whole.length]);
+  });
 }

@@ -8,7 +8,7 @@ import { fieldWords, same, valueText } from "./value.js";
 import { plainWord } from "./field_labels.js";
 
 // What is looked for where a system declares nothing.
-const NAMES_OF_STATUS = ["standing", "status", "phase", "mode", "state"];
+export const NAMES_OF_STATUS = ["standing", "status", "phase", "mode", "state"];
 const LEADS = /^lead/;
 const COMMITTED = /^commit(ted)?(_index)?$/;
 export const NAMED_AT_MOST = 3;

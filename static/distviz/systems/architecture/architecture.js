@@ -140,5 +140,7 @@ export function adapt() {
 }
 
 export const fieldLabels = () => ({
-  dead_letters: t("dead letters"), environments: t("environments"),
+  asks: t("downstream"), busy: t("busy cores"), calls: t("calls in flight"), cores: t("cores"), dead_letters: t("dead letters"),
+  environments: t("environments"), hits: t("cache hits"), kept: t("cached keys"), leads: t("primary"), limit: t("concurrency limit"),
+  misses: t("cache misses"), slower: t("slowdown"), taken: t("in use"), threads: t("threads"),
 });

@@ -94,10 +94,12 @@ function verdict(usual, lanes, measures) {
 }
 
 export const fieldLabels = () => ({
-  again: t("duplicate readings"), alarms: t("alarms"), breaks: t("share of devices broken"), broken: t("broken"), commands: t("commands"),
-  computing: t("computing"), connected: t("connected"), costs: t("measured times"), devices: t("devices"), firmware: t("firmware"),
+  again: t("duplicate readings"), alarms: t("alarms"), before: t("previous version"), breaks: t("share of devices broken"),
+  broken: t("broken"), cloud: t("cloud"), commands: t("commands"), computing: t("computing"), connected: t("connected"),
+  costs: t("measured times"), device: t("device"), devices: t("devices"), edge: t("edge"), firmware: t("firmware"), halted: t("halted"),
   healthy: t("healthy"), installing: t("installing"), knocking: t("queued CONNECTs"), offline: t("presumed offline"),
-  place: t("last task ran on"), queued: t("queued messages"), readings: t("readings"), rollout: t("rollout"), setpoint: t("setpoint"),
-  site: t("site"), spool: t("spool"), starts: t("starts"), twice: t("delivered twice"), updated: t("updated"), uplink: t("uplink"),
-  uplink_kb_s: t("uplink (kB/s)"), wave: t("wave"), waves: t("waves"), wills: t("will messages"),
+  place: t("last task ran on"), queued: t("queued messages"), readings: t("readings"), rolling: t("rolling out"), rollout: t("rollout"),
+  seen: t("version vector"), setpoint: t("setpoint"), share: t("share of devices"), site: t("site"), spool: t("spool"),
+  stamp: t("timestamp"), starts: t("starts"), tried: t("attempts"), twice: t("delivered twice"), updated: t("updated"), uplink: t("uplink"),
+  uplink_kb_s: t("uplink (kB/s)"), versions: t("versions"), wave: t("wave"), waves: t("waves"), wills: t("will messages"),
 });

@@ -150,8 +150,11 @@ export function adapt(kernel) {
 }
 
 export const fieldLabels = () => ({
-  accuracy: t("accuracy"), before_attack: t("before the attack"), by_label: t("by digit"), curve: t("learning curve"),
-  directions: t("directions"), energy_j: t("energy (J)"), examples: t("examples"), fingerprint: t("fingerprint"),
-  labels: t("examples by digit"), lied_from: t("poisoning since round"), model: t("model"), norm: t("norm"), picked: t("selected"),
-  scale: t("factor"), sent_bytes: t("bytes sent"), weights: t("weights"),
+  accuracy: t("accuracy"), before_attack: t("before the attack"), by_label: t("by digit"), bytes: t("bytes"), curve: t("learning curve"),
+  directions: t("directions"), energy_j: t("energy (J)"), epsilon: t("privacy loss (ε)"), examples: t("examples"),
+  fingerprint: t("fingerprint"), kept: t("aggregated"), keys: t("key exchange"), labels: t("examples by digit"),
+  lied_from: t("poisoning since round"), loss: t("model loss"), model: t("model"), norm: t("norm"), picked: t("selected"),
+  resting: t("between rounds"), scale: t("factor"), sent_bytes: t("bytes sent"), shares: t("secret sharing"),
+  spent: t("privacy budget spent"), stale: t("stale updates"), training: t("training"), unmasking: t("unmasking"), weight: t("weight"),
+  weights: t("weights"),
 });

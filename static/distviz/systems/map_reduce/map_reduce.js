@@ -172,6 +172,7 @@ export function adapt() {
 }
 
 export const fieldLabels = () => ({
-  ailment: t("fault"), job: t("job"), maps: t("maps"), maps_done: t("maps done"), outputs: t("outputs"), reduce: t("reduce"),
-  reduces: t("reducers"), reduces_done: t("reducers done"), slowness: t("slowdown"),
+  ailment: t("fault"), how: t("outcome"), job: t("job"), maps: t("maps"), maps_done: t("maps done"), outputs: t("outputs"),
+  parts: t("output files"), reduce: t("reduce"), reduces: t("reducers"), reduces_done: t("reducers done"), slowness: t("slowdown"),
+  worker: t("worker"),
 });

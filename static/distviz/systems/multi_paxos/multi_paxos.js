@@ -19,5 +19,5 @@ export function adapt() {
 }
 
 export const fieldLabels = () => ({
-  executed: t("executed"), next_slot: t("next slot"), proposals: t("proposals"), replies: t("replies"),
+  executed: t("executed"), next_slot: t("next slot"), proposals: t("proposals"), replies: t("replies"), result: t("result"),
 });

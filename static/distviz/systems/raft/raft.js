@@ -26,6 +26,7 @@ export function adapt() {
 }
 
 export const fieldLabels = () => ({
-  last_applied: t("last applied"), last_term: t("last term"), match_index: t("match index"), members_index: t("members index"),
-  next_index: t("next index"), pre_votes: t("pre-votes"),
+  adds: t("adds a server"), asked_by: t("requested by"), goal: t("catch-up index"), last_applied: t("last applied"),
+  last_term: t("last term"), match_index: t("match index"), members_index: t("members index"), next_index: t("next index"),
+  pre_votes: t("pre-votes"), servers: t("members"),
 });

@@ -101,7 +101,15 @@ export function headline({ nodes, gauges }) {
 const prospect = (seconds) => (seconds > 0 ? t("in {count} s", { count: three(seconds) }) : t("never at this rate"));
 
 export const fieldLabels = () => ({
-  brokers: t("brokers"), directory: t("directory"), fenced: t("fenced"), generation: t("generation"), groups: t("groups"),
-  high_watermarks: t("high watermarks"), joining: t("joining"), member: t("member"), partitions: t("partitions"),
-  positions: t("positions"), prospective: t("prospective"), registration: t("registration"), starting: t("starting"), voter: t("voter"),
+  adding: t("adding replicas"), assigned: t("assigned"), base: t("base offset"), broker: t("broker ID"), brokers: t("brokers"),
+  controller: t("controller"), directory: t("directory"), elr: t("ELR"), fenced: t("fenced"), fetch_positions: t("fetch positions"),
+  first: t("first record"), forming: t("initial delay until"), generation: t("generation"), groups: t("groups"),
+  high_watermarks: t("high watermarks"), incarnation: t("incarnation"), isr: t("ISR"), joining: t("joining"),
+  kept: t("offsets after compaction"), last_leader: t("last leader"), leader_epoch: t("leader epoch"), log_starts: t("log start offsets"),
+  member: t("member"), newcomers: t("new members"), numbers: t("records written"), offsets: t("offsets"), partition: t("partition"),
+  partitions: t("partitions"), poll_limit: t("max poll interval"), positions: t("positions"), producer: t("producer"),
+  producer_epoch: t("producer epoch"), prospective: t("prospective"), recovering: t("recovering"), registration: t("registration"),
+  removing: t("removing replicas"), resets: t("offset resets"), revoke_by: t("revocation deadline"), revoking: t("revoking"),
+  sequence: t("sequence number"), session: t("session timeout"), starting: t("starting"), subscription: t("subscription"),
+  target: t("target assignment"), time: t("time"), topics: t("topics"), voter: t("voter"),
 });

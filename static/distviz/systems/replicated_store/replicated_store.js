@@ -58,5 +58,11 @@ export function adapt(kernel) {
 }
 
 export const fieldLabels = () => ({
-  added: t("added"), contexts: t("contexts"), hints: t("hints"), mended: t("repaired"), mending: t("repairing"), repairs: t("repairs"),
+  acked: t("acknowledged"), added: t("added"), after: t("session context"), age: t("start timestamp"), at: t("position"),
+  base: t("snapshot"), commit: t("commit"), contexts: t("contexts"), counter: t("counter"), hints: t("hints"), known: t("known versions"),
+  lamport: t("Lamport clock"), latest: t("latest timestamp"), learners: t("learners"), lease: t("lease"), matched: t("match index"),
+  mended: t("repaired"), mending: t("repairing"), open: t("not yet agreed"), origin: t("origin"), prepared: t("prepared"),
+  repairs: t("repairs"), requests: t("deferred requests"), reserved: t("reserved up to"), safe: t("replicated up to"),
+  seq: t("sequence number"), shards: t("shards"), tag: t("tag"), time: t("timestamp"), undecided: t("undecided transactions"),
+  vector: t("version vector"), view: t("membership view"),
 });

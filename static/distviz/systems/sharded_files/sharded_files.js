@@ -199,7 +199,11 @@ function finite(value) {
 
 export const fieldLabels = () => ({
   arriving: t("arriving"), balancing: t("balancing"), blocks: t("blocks"), buffer: t("buffer"), capacity_mb: t("capacity (MB)"),
-  cloned: t("cloned"), clones: t("clones"), collected: t("collected"), corrupt: t("corrupt"), leases: t("leases"), liveness: t("liveness"),
-  recoveries: t("recoveries"), replicating: t("replicating"), retried: t("retried"), safe_mode: t("safe mode"), trimmed: t("trimmed"),
-  txid: t("txid"), used_mb: t("used (MB)"),
+  cloned: t("cloned"), clones: t("clones"), collected: t("collected"), corrupt: t("corrupt"), counter: t("counter"), edition: t("revision"),
+  expelled: t("expelled"), file: t("file"), handle: t("chunk handle"), layouts: t("layouts"), leases: t("leases"), liveness: t("liveness"),
+  membership: t("membership"), moved: t("moved"), moved_mb: t("moved (MB)"), nodes: t("nodes"), own: t("files created"),
+  ranges: t("ranges"), recoveries: t("recoveries"), redirected: t("redirected"), replicating: t("replicating"), retired: t("retired"),
+  retried: t("retried"), safe: t("committed up to"), safe_mode: t("safe mode"), secondaries: t("secondaries"), source: t("source"),
+  target: t("target"), trimmed: t("trimmed"), turns: t("replica failovers"), txid: t("txid"), used_mb: t("used (MB)"),
+  wrote: t("last writer epoch"),
 });

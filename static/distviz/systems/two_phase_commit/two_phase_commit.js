@@ -30,5 +30,9 @@ export function adapt(kernel) {
 }
 
 export const fieldLabels = () => ({
-  heuristic: t("heuristic"), in_doubt: t("in doubt"), recovered: t("recovered"), vetoes: t("vetoes"),
+  after: t("duration"), among: t("participants"), branch: t("transaction branch"), doubt: t("time in doubt"), forgotten: t("forgotten"),
+  heuristic: t("heuristic"), highest: t("highest ballot"), in_doubt: t("in doubt"), keys: t("keys"), leads: t("about to commit"),
+  needs: t("locks needed"), open: t("open transactions"), participant: t("participant"), parts: t("subtransactions"),
+  pinged: t("status requested"), recovered: t("recovered"), request: t("request"), states: t("peer states"), unconfirmed: t("unconfirmed"),
+  veto: t("veto"), vetoes: t("vetoes"), vote: t("vote"), waited: t("lock wait time"),
 });
