@@ -44,10 +44,8 @@ def test_the_summary_and_the_digest(simulate, scenario):
 def test_broken_promises_and_what_a_system_measures_have_lines_of_their_own(simulate):
     found, lines = simulate("raft-figure-8-broken", "--json"), simulate("raft-figure-8-broken").splitlines()
     first = found["breaches"][0]
-    assert lines[0] == f"breaches.{first['property']}: after {first['at_ns'] / 1e9:.6g} s (invariant violated)"
-    elections = next(one["value"] for one in found["metrics"] if one["key"] == "elections")
-    assert f"metrics.elections: {elections} (Terms with a candidate)" in lines
-    assert "reached.snapshot_installed: not reached" in lines and "reached.elected: after 0.12 s" in lines
+    assert lines[0] == f"breaches.{first['property']}: after {first['at_ns'] / 1e9:.6g} s"
+    assert f"metrics.elections: {next(one['value'] for one in found['metrics'] if one['key'] == 'elections')}" in lines
 
 
 @pytest.mark.proof

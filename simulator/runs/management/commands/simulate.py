@@ -152,13 +152,10 @@ def _classes(summary: dict) -> Iterator[str]:
 def _found(summary: dict) -> Iterator[str]:
     """The promises that were broken, and what the system itself measures, a line each."""
     for breach in summary.get("breaches") or ():
-        yield f"breaches.{breach['property']}: after {breach['at_ns'] / 1e9:.6g} s (invariant violated)"
+        yield f"breaches.{breach['property']}: after {breach['at_ns'] / 1e9:.6g} s"
     for one in summary.get("metrics") or ():
         value = one["value"]
-        shown = f"{value:.6g}" if isinstance(value, float) else value
-        yield f"metrics.{one['key']}: {shown} ({one['title']})"
-    for key, at_ns in (summary.get("reached") or {}).items():
-        yield f"reached.{key}: not reached" if at_ns is None else f"reached.{key}: after {at_ns / 1e9:.6g} s"
+        yield f"metrics.{one['key']}: {value:.6g}" if isinstance(value, float) else f"metrics.{one['key']}: {value}"
 
 
 def _lines(value, path: str = ""):
@@ -167,7 +164,7 @@ def _lines(value, path: str = ""):
         judged = {name for name in VERDICTS if f"{name}_template" in value or name == "objective" and not path}
         judged |= {f"{name}_{rest}" for name in judged for rest in ("template", "values")}
         for name, inner in value.items():
-            if name in judged or name == "reached" and not path:
+            if name in judged:
                 continue
             yield from _lines(inner, f"{path}.{name}" if path else name)
     elif not isinstance(value, list):
