@@ -44,7 +44,7 @@ CLAIMS = {
                     "more than 2,500 requests are queued": lambda s: 2500 < s.queued < 2600},
     "garbage-collection": {"server-8 pauses": lambda s: s.states[8] == "paused" and s.queue[8] > 0,
                            "16 requests are queued": lambda s: s.queued == 16, "14 requests are queued": lambda s: s.queued == 14},
-    "grey-failure": {"A server slows down": lambda s: s.slow[3] == 40 and not s.avoided,
+    "grey-failure": {"server-3 becomes 40 times slower": lambda s: s.slow[3] == 40 and not s.avoided,
                      "50 requests are queued at server-3": lambda s: (
                          s.queue[3] == 50 and s.per_s["failed"] / s.per_s["sent"] == approx(0.1, abs=0.03))},
     "large-cluster": {"server-17 becomes": lambda s: s.slow[17] == 10, "5 requests are queued at server-17": lambda s: s.queue[17] == 5},

@@ -95,7 +95,7 @@ def test_it_is_the_same_when_nodes_are_stale_between_heartbeats(stale_s):
 
 @pytest.mark.quick_rows("skipped heartbeats do not count")
 @pytest.mark.parametrize(("module", "name", "planted"), [
-    (name_node, "last_heard_ns", lambda _cluster, _id, known_ns: known_ns), (quiet, "_on_its_way", lambda *_args: None),
+    (name_node, "last_heard_ns", lambda _cluster, _id, known_ns: known_ns), (quiet, "put_in_flight", lambda *_args: None),
 ], ids=["skipped heartbeats do not count", "none is in flight"])
 def test_a_planted_bug_makes_the_histories_differ(monkeypatch, module, name, planted):
     monkeypatch.setattr(module, name, planted)
