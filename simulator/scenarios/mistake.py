@@ -3,8 +3,7 @@
 import re
 from collections.abc import Callable
 
-SPACE_IN_CHINESE = re.compile(r"(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])")
-"""Chinese sets a placeholder off with spaces, which are wrong where it is filled with a Chinese phrase."""
+HAN = re.compile(r"[\u4e00-\u9fff]")
 
 
 class Phrase(str):
@@ -25,9 +24,11 @@ class Phrase(str):
     def say(self, translate: Callable[[str], str]) -> str:
         """The sentence in the language of `translate` (gettext, say)."""
         values = {name: _said(value, translate) for name, value in self.values.items()}
-        text = translate(self.template).format(**values) if values else translate(self.template)
-        nested = any(isinstance(value, Phrase) for value in self.values.values())
-        return SPACE_IN_CHINESE.sub("", text) if nested else text
+        template = translate(self.template)
+        for name, value in self.values.items():
+            if isinstance(value, Phrase):
+                template = _without_spaces(template, name, str(values[name]))
+        return template.format(**values) if values else template
 
     def __reduce__(self):
         """Copies and pickles keep template and values."""
@@ -53,6 +54,15 @@ class Mistake(ValueError):
     def __reduce__(self):
         """Copies and pickles keep field and status."""
         return Mistake, (self.field, self.sentence, self.status)
+
+
+def _without_spaces(template: str, name: str, text: str) -> str:
+    """Chinese sets a placeholder off with spaces. Drop them where `text` puts a Chinese character next to another."""
+    if HAN.match(text):
+        template = re.sub(rf"(?<={HAN.pattern}) (?=\{{{name}\}})", "", template)
+    if HAN.match(text[-1:]):
+        template = re.sub(rf"(?<=\{{{name}\}}) (?={HAN.pattern})", "", template)
+    return template
 
 
 def _said(value, translate):

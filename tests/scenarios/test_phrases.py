@@ -1,0 +1,13 @@
+"""A phrase inside a Chinese sentence is joined without spaces; a user's own text is left as it is."""
+
+from simulator.scenarios.mistake import Phrase
+
+CHINESE = {"{who} reads {key}": "然后 {who} 读取 {key}", "the client": "该客户端", "client {number}": "客户端 {number}"}
+
+
+def test_spaces_around_a_nested_phrase():
+    def said(who: Phrase) -> str:
+        return Phrase("{who} reads {key}", who=who, key="订单 编号").say(CHINESE.__getitem__)
+
+    assert said(Phrase("the client")) == "然后该客户端读取 订单 编号"
+    assert said(Phrase("client {number}", number=7)) == "然后客户端 7 读取 订单 编号"
