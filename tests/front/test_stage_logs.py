@@ -139,6 +139,8 @@ def test_entry_has_tooltip_and_click_selects_its_server(page, site, width, heigh
     told = page.get_by_role("list", name="Logs", include_hidden=True)
     expect(told).to_contain_text("server-0: last entry 70, committed up to 66")
     expect(told).to_contain_text("The logs diverge at entry 68.")
+    expect(page.locator(".cut-chip span").first).to_have_text(re.compile("^network partition: server-0,"))  # the operator is no bridge
+    expect(page.locator(".cut-slider output")).to_have_text("4 | 1")
     for node, words in ((0, r"server-0, entry 68: .*term 1.*\(not committed\)"), (1, r"server-1, entry 68: .*term 4.*\(committed\)")):
         page.mouse.move(*page.evaluate(WHERE, [node, 68]))
         expect(page.locator(".lane-tip")).to_have_text(re.compile(words))

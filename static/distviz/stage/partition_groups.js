@@ -49,18 +49,27 @@ export function against(ids, inside) {
   return within.length && outside.length ? [within, outside] : null;
 }
 
-/** How directed cuts [[a, b], ...] are to be said: {groups} where they are a partition of `ids`, else {links}: the
- *  pairs, each with whether it is cut both ways. Nodes that still reach everyone are left out of the groups, which are then `partial`;
- *  if only a few links are down, these are listed instead. */
-export function partsOf(ids, cut) {
+/** The two to four groups, possibly overlapping, that the directed cuts [[a, b], ...] leave; null if a link is down in one direction only. */
+export function partitionOf(ids, cut) {
   const directed = new Set(cut.map(([a, b]) => `${a} ${b}`));
-  const oneWay = cut.some(([a, b]) => !directed.has(`${b} ${a}`));
-  const groups = oneWay ? null : groupsWithout(ids, cut);
-  if (groups && groups.length > 1 && groups.length <= 4) {
-    const affected = new Set(cut.flat());
-    if (ids.every((id) => affected.has(id))) return { groups };
-    if (cut.length > 2 * LINKS_AT_MOST) return { groups: groups.map((group) => group.filter((id) => affected.has(id))), partial: true };
+  const groups = cut.some(([a, b]) => !directed.has(`${b} ${a}`)) ? null : groupsWithout(ids, cut);
+  return groups && groups.length > 1 && groups.length <= 4 ? groups : null;
+}
+
+/** How to describe directed cuts: {groups} for a partition, else {links}: the pairs, each with whether it is down both ways.
+ *  Nodes that still reach everyone are left out of the groups; if one of them is a peer of a partitioned node, the partition is
+ *  `partial`. If there are such nodes and only a few links are down, the links are listed instead. */
+export function partsOf(ids, cut) {
+  const groups = partitionOf(ids, cut);
+  const affected = new Set(cut.flat());
+  const bridges = ids.filter((id) => !affected.has(id));
+  if (groups && !bridges.length) return { groups };
+  if (groups && cut.length > 2 * LINKS_AT_MOST) {
+    const kind = (id) => id.replace(/\d+$/, "");
+    const kinds = new Set([...affected].map(kind));
+    return { groups: groups.map((group) => group.filter((id) => affected.has(id))), partial: bridges.some((id) => kinds.has(kind(id))) };
   }
+  const directed = new Set(cut.map(([a, b]) => `${a} ${b}`));
   const places = new Map(ids.map((id, place) => [id, place]));
   const pairs = cut.filter(([a, b]) => !directed.has(`${b} ${a}`) || places.get(a) < places.get(b));
   return { links: pairs.map(([a, b]) => ({ a, b, both: directed.has(`${b} ${a}`) })) };

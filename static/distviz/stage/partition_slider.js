@@ -4,7 +4,7 @@ import { computed, effect, html, useMemo } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { cutAllowed, present } from "./partition_drawing.js";
 import { barred } from "./actions.js";
-import { groupsText, partsOf } from "./partition_groups.js";
+import { groupsText, partitionOf } from "./partition_groups.js";
 
 const CUTS_AT_MOST = 25_000; // as the engine has it
 
@@ -46,12 +46,12 @@ function stateOf(desk) {
 
 /** Where the slider stands: {at, words}. */
 function standing(ids, cut, members) {
-  const { groups, partial } = cut.length ? partsOf(ids, cut) : { groups: [ids] };
+  const groups = cut.length ? partitionOf(ids, cut) : [ids];
   const known = new Set(members);
   const sizes = groups?.map((group) => group.filter((id) => known.has(id)).length).sort((a, b) => b - a);
   if (sizes?.length === 1) return { at: 0, words: t("healthy") };
   const plain = sizes?.length === 2 && sizes[0] + sizes[1] === members.length; // else there is a bridge, or there are more than two sides
-  return plain && !partial ? { at: sizes[1], words: sizes.join(" | ") } : { at: 0, words: t("custom partition") };
+  return plain ? { at: sizes[1], words: sizes.join(" | ") } : { at: 0, words: t("custom partition") };
 }
 
 /** The role with most nodes, those who only ask left out: whose number decides. */
