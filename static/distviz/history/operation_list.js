@@ -26,7 +26,7 @@ export function HistoryList({ desk, operations, all, choose }) {
   return html`<div class="history-list">
     <${Pane}><table class="table">
       <thead><tr><th scope="col">${t("Invoked")}</th><th scope="col">${t("Client")}</th><th scope="col">${t("Operation")}</th><th scope="col">${t("Key")}</th><th scope="col">${t("Value")}</th>
-        <th scope="col">${t("Outcome")}</th><th scope="col">${t("Return value")}</th><th scope="col" class="number">${t("Latency")}</th></tr></thead>
+        <th scope="col">${t("Outcome")}</th><th scope="col">${t("Output")}</th><th scope="col" class="number">${t("Latency")}</th></tr></thead>
       <tbody>${operations.slice(shown * PAGE, (shown + 1) * PAGE).map((operation, place) => html`<${Row} key=${operation.id} operation=${operation} duration=${duration}
         now=${shown * PAGE + place === current} chosen=${operation.id === chosen} choose=${choose} />`)}</tbody>
     </table><//>
