@@ -79,6 +79,7 @@ def test_students_follow_branch_off_and_reconnect(page, others):
     assert run_id(page) == run
     stands_at(page, now)
 
+    unlucky.evaluate("() => { const now = Date.now; Date.now = () => now() + 2000; }")  # a shorter outage is not reported
     unlucky.context.set_offline(False)
     expect(strip(unlucky)).to_contain_text("You are following your teacher")
     expect(unlucky.get_by_text(re.compile("Reconnected to your teacher"))).to_be_visible()

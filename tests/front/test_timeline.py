@@ -69,7 +69,7 @@ def test_key_metric_is_labelled_and_shows_value_at_cursor(stage):
     key = page.locator(".transport-key")
     expect(key).to_have_text(re.compile(r"^Queued requests\s+[1-9]\d*\s*$"))  # 0 until the run has loaded
     waiting = key.locator("b").inner_text()
-    row = page.locator(".facts").get_by_role("row", name=re.compile("^waiting ")).first
+    row = page.locator(".facts").get_by_role("row", name=re.compile("^queued ")).first
     expect(row).to_have_accessible_name(re.compile(rf"\b{waiting}$"))
     expect(track(page)).to_have_accessible_description(re.compile(rf"^Queued requests {waiting}\s*$"))
 
