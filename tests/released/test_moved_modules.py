@@ -1,6 +1,9 @@
 """Module paths of released versions stay importable, and scenario files are found where those versions documented them."""
 
+import io
+import json
 import shutil
+from dataclasses import replace
 from importlib import import_module
 
 import pytest
@@ -8,6 +11,7 @@ import pytest
 from simulator import moved
 from simulator.importers import logs
 from simulator.scenarios import files, library
+from simulator.scenarios.mistake import Mistake
 
 
 def test_old_paths_resolve_to_current_modules():
@@ -29,6 +33,23 @@ def test_packages_keep_their_former_functions():
 
     assert (Recording, preview, read) == (logs.Recording, logs.preview, logs.read)
     assert ScenarioAdmin.__module__ == "simulator.web.admin.admin"
+
+
+def test_importers_keep_their_released_names():
+    from simulator.scenarios.compose import Part, PartKind, read_compose
+    from simulator.scenarios.traces import Call, Compared, Together, Wait, read_traces
+
+    composition = read_compose(io.BytesIO(b"services: {web: {image: shop, depends_on: [db]}, db: {image: postgres}}"))
+    assert [(type(part), part.name, part.watches) for part in composition.parts] == [(Part, "web", False), (Part, "db", False)]
+    assert composition.links[0].said == composition.links[0].evidence != () and PartKind and Compared._fields == ("measured", "simulated")
+    call = Call("db", "query", share=1, times=2, at_once=2, network_ns=[])
+    assert (call.concurrency, replace(call, at_once=3).at_once, Wait([], at_once=4).concurrency) == (2, 3, 4)
+    assert Together(((call,),)).branches == ((call,),)
+    spans = [{"traceId": "a1", "id": f"b{n}", "name": "get", "timestamp": 10**15, "duration": 5, "localEndpoint": {"serviceName": "web"}}
+             for n in range(2)]
+    assert read_traces(io.BytesIO(json.dumps(spans).encode()), spans_at_most=2)
+    with pytest.raises(Mistake, match="spans"):
+        read_traces(io.BytesIO(json.dumps(spans).encode()), spans_at_most=1)
 
 
 def test_scenario_in_legacy_folder_is_found(tmp_path, monkeypatch):

@@ -14,6 +14,8 @@ from simulator.scenarios.mistake import Phrase
 
 __all__ = ["Component", "ComponentKind", "Composition", "Link", "kind_of", "read_compose", "scenario_of_compose"]
 
+Part, PartKind = Component, ComponentKind  # the released names
+
 
 def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None) -> Composition:
     """Parse a Compose file. `variables` are those of its .env file. Raises Mistake for an invalid file."""

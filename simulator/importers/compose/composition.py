@@ -4,11 +4,13 @@ from dataclasses import dataclass
 from typing import Literal
 
 from simulator.importers.diagram.kinds import ComponentKind
+from simulator.importers.former_names import former_fields
 from simulator.scenarios.mistake import Phrase
 
 Evidence = Literal["depends_on", "links", "environment", "command", "networks"]
 
 
+@former_fields(watches="monitoring")
 @dataclass(frozen=True)
 class Component:
     """A Compose service.
@@ -29,6 +31,7 @@ class Component:
     monitoring: bool
 
 
+@former_fields(said="evidence")
 @dataclass(frozen=True)
 class Link:
     """A dependency of `source` on `target`. `evidence` lists the settings that imply it."""
@@ -43,6 +46,7 @@ class Link:
         return not {"links", "environment", "command"}.isdisjoint(self.evidence)
 
 
+@former_fields(parts="components")
 @dataclass(frozen=True)
 class Composition:
     """A parsed Compose file. Components are in file order and links in component order. `remarks` report what the file leaves undefined."""

@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 
 from simulator.engine.clock import MS, S
 from simulator.engine.words import N_
+from simulator.importers.former_names import former_arguments
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.mapping import Format
 from simulator.importers.logs.work import SOURCES
@@ -27,6 +28,7 @@ OF_LINES = ("mapping", "refused_rows", "endpoints")
 _FEW = 20
 
 
+@former_arguments(keep="render")
 def provenance(recording: Recording, render: Callable[[str], object] = str) -> dict[str, object]:
     """The provenance of `recording` as JSON. `render` converts each sentence. Values that the log lacks are null.
 

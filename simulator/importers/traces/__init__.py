@@ -8,3 +8,5 @@ from simulator.importers.traces.steps import Call, Parallel, Step, Wait, Work, c
 
 __all__ = ["Call", "CallGraph", "Endpoint", "LatencyComparison", "Parallel", "Span", "Step", "Traces", "Wait", "Work", "calibration",
            "call_graph", "calls_in", "read_traces", "scenario_of_traces"]
+
+Compared, Together = LatencyComparison, Parallel  # the released names

@@ -8,6 +8,7 @@ import numpy as np
 
 from simulator.engine.words import N_
 from simulator.importers.diagram.kinds import ComponentKind
+from simulator.importers.former_names import former_fields
 from simulator.importers.traces.aggregation import steps
 from simulator.importers.traces.limits import check_graph
 from simulator.importers.traces.names import EndpointKey
@@ -18,6 +19,7 @@ from simulator.importers.traces.visits import Visit, Visits
 from simulator.scenarios.mistake import Phrase
 
 
+@former_fields(began="root_requests", later="async_calls")
 @dataclass(frozen=True, eq=False)
 class Endpoint:
     """An endpoint of a service.
@@ -38,6 +40,7 @@ class Endpoint:
     latency_ns: Samples
 
 
+@former_fields(lasted_ns="duration_ns")
 @dataclass(frozen=True, eq=False)
 class CallGraph:
     """A call graph.

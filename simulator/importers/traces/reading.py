@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import BinaryIO
 
 from simulator.engine.words import N_
+from simulator.importers.former_names import former_arguments
 from simulator.importers.logs.lines import Limits, decoded
 from simulator.importers.traces import jaeger, otlp, zipkin
 from simulator.importers.traces.documents import documents, too_deep
@@ -39,6 +40,7 @@ class Traces:
     remarks: tuple[Phrase, ...]
 
 
+@former_arguments(spans_at_most="max_spans")
 def read_traces(file: BinaryIO, limits: Limits = LIMITS, max_spans: int = MAX_SPANS) -> Traces:
     """Read the spans in `file`. Raises Mistake for an invalid file, with status 413 if it is too large."""
     remarks: list[Phrase] = []

@@ -7,9 +7,12 @@ from typing import TypeAlias
 import numpy as np
 import numpy.typing as npt
 
+from simulator.importers.former_names import former_fields
+
 Samples: TypeAlias = npt.NDArray[np.int64]
 
 
+@former_fields(at_once="concurrency")
 @dataclass(frozen=True, eq=False)
 class Work:
     """Local work.
@@ -27,11 +30,13 @@ class Work:
         return float(self.samples_ns.mean())
 
 
+@former_fields(at_once="concurrency")
 @dataclass(frozen=True, eq=False)
 class Wait(Work):
     """Idle time in a branch that pauses or starts later than the others. It uses no core."""
 
 
+@former_fields(at_once="concurrency")
 @dataclass(frozen=True, eq=False)
 class Call:
     """A synchronous call to another endpoint.

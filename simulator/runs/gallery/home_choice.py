@@ -58,3 +58,6 @@ def _parsed(document: dict[str, object]) -> Choice:
     if len({entry.scenario for entry in chosen.featured}) < len(chosen.featured):
         raise Mistake("featured", N_("A scenario can appear on the home page only once."))
     return chosen
+
+
+understood, usual = parse_choice, default_choice  # the released names
