@@ -66,17 +66,21 @@ function rankOf(name, value, { gauges = [], hue = [] }) {
   return isLog(value) ? 4 : fullText(value).length > SHORT ? 3 : 2;
 }
 
+/** A node's state is translated; any other value is shown as it is. */
+function fieldText(name, value) {
+  return NAMES_OF_STATUS.includes(name) && typeof value === "string" ? plainWord(value) : fullText(value, name);
+}
+
 function Field({ desk, name, node, gone, index, since }) {
   const durable = name in node.durable;
   const value = gone ? node.durable[name] : node.fields[name];
   const differs = !gone && durable && !same(node.fields[name], node.durable[name]);
   const parts = partsOf(value);
   const log = isLog(value);
-  const text = NAMES_OF_STATUS.includes(name) && typeof value === "string" ? plainWord(value) : fullText(value, name);
   const apart = parts?.length > 0 && !log && (!Array.isArray(value) || fullText(value).length > SHORT);
   return html`<div class=${`${gone && !durable ? "lost" : ""} ${log ? "wide" : ""}`}>
     <dt>${fieldWords(name)}${durable && html`<small class=${`disk ${differs ? "behind" : ""}`}>${differs ? t("not on disk yet") : t("on disk")}</small>`}</dt>
-    <dd>${gone && !durable ? html`<span class="quiet-text">${t("lost")}</span>` : log ? html`<${Records} list=${value} />` : apart ? html`<${Parts} ...${{ desk, parts, of: name, since, index, node }} />` : html`<span class="value">${text}</span>`}
+    <dd>${gone && !durable ? html`<span class="quiet-text">${t("lost")}</span>` : log ? html`<${Records} list=${value} />` : apart ? html`<${Parts} ...${{ desk, parts, of: name, since, index, node }} />` : html`<span class="value">${fieldText(name, value)}</span>`}
       ${differs && html`<p class="on-disk"><span>${t("disk")}</span> ${log ? tn("{count} entry", "{count} entries", node.durable[name]?.length ?? 0) : html`<${Value} value=${node.durable[name]} name=${name} depth=${2} />`}</p>`}
       ${!gone && since && !apart && html`<${Since} ...${{ desk, since, index, node }} />`}</dd></div>`;
 }
