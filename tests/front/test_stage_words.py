@@ -31,6 +31,7 @@ def test_a_number_is_a_time_where_the_system_says_so(page, site, times, value, n
     page.goto(f"{site}/tests/front/charts/blank.html")
     said = page.evaluate(SAY, [times, value, name])
     assert said[0] == short and full in (None, said[1])
+    assert page.evaluate(SAY, [times, {"e": 1, "f": 2}, "store"])[1] == "e: 1, f: 2", "a store's keys are not field names"
     assert page.evaluate(FILL, ["3 个参与者", "server-0"]) == ["3 个参与者处于存疑状态", "server-0 处于存疑状态"]
 
 

@@ -24,7 +24,7 @@ function commonLabels() {
     command: t("command"), commit_index: t("commit index"), committed: t("committed"), coordinator: t("coordinator"), copied: t("copied"),
     copied_mb: t("copied (MB)"), copies: t("copies"), current: t("current"), deadline: t("deadline"), decided: t("decided"),
     decision: t("decision"), doing: t("activity"), done: t("done"), dropped: t("dropped"), ended: t("ended"), entries: t("entries"),
-    epoch: t("epoch"), f: t("operation"), failed: t("failed"), fetch: t("fetch"), floor: t("floor"), follower: t("follower"),
+    epoch: t("epoch"), failed: t("failed"), fetch: t("fetch"), floor: t("floor"), follower: t("follower"),
     following: t("follower"), found: t("found"), from: t("started at"), given: t("handed out"), group: t("group"), heard: t("heard from"),
     holders: t("holders"), home: t("home"), id: t("ID"), idle: t("idle"), index: t("index"), key: t("key"), kind: t("kind"),
     lacking: t("missing"), last_index: t("last index"), leader: t("leader"), leading: t("leading"), leads: t("leader of"),
