@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from simulator.importers.logs.servers import are_addresses
 from simulator.importers.logs.times import DateReader, NotATime
 from simulator.importers.logs.vocabulary import UNIT_SECONDS, unit_of
 
@@ -22,6 +23,8 @@ _SECONDS = re.compile(r"\d{1,2}\.\d+(, .*)?|\d+\.\d{3}(, .*)?|.*s")
 _TOTAL_TIME = re.compile(r"rt|t|(req|request|resp|response|total)_time(_\w+)?|duration(_\w+)?|elapsed(_\w+)?|took(_\w+)?|latency(_\w+)?",
                          re.I)
 _UPSTREAM_TIME = re.compile(r"urt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
+_UPSTREAM_ADDRESS = re.compile(r"ua|to|(u|up|ups|upstream|backend|target)[_-]?(addr|address|host|server|ip)?", re.I)
+_SOCKET = re.compile(r"(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:]+\]):\d|unix:")
 _AGENT = re.compile(r"[\w.-]+/\d|\w+ \w")
 _PORTS = {"80", "443", "8080", "8443"}
 _CLOSING = {"[": "]", '"': '"', "": ""}
@@ -77,7 +80,20 @@ def inferred(head: Sequence[str]) -> dict[str, object] | None:
     _name_texts(rest)
     if rest and not rest[0].opening and not rest[0].key and rest[0].all(str.isdigit):
         rest[0].name = "body_bytes_sent"
-    return {"format": "nginx"} | found | _durations(rest) | {"pattern": " ".join(token.written() for token in tokens)}
+    addresses = _addresses(tokens, rest)
+    return {"format": "nginx"} | found | _durations(rest) | addresses | {"pattern": " ".join(token.written() for token in tokens)}
+
+
+def _addresses(tokens: list[Token], rest: list[Token]) -> dict[str, str]:
+    """Find the client and the upstream server. Without a key that names it, the server is an address with a port after the status."""
+    found = {"client": "$remote_addr"} if any(token.name == "remote_addr" for token in tokens) else {}
+    named = [token for token in tokens if _UPSTREAM_ADDRESS.fullmatch(token.key) and are_addresses(token.values)]
+    unnamed = [token for token in rest if token.name.startswith("value_") and are_addresses(token.values)
+               and any(map(_SOCKET.match, token.values))]
+    server = max(named or unnamed, key=lambda token: len(set(token.values)), default=None)
+    if server:
+        server.name, found["server"] = "upstream_addr", "$upstream_addr"
+    return found
 
 
 def _tokens(head: Sequence[str]) -> list[Token]:

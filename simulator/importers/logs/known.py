@@ -19,7 +19,7 @@ _ENVOY = '[%START_TIME%] "%REQ(:METHOD)% %REQ(X-ENVOY-ORIGINAL-PATH?:PATH)% %PRO
 _TIMES = "%BYTES_RECEIVED% %BYTES_SENT% %DURATION% %RESP(X-ENVOY-UPSTREAM-SERVICE-TIME)%"
 _AWS_TIMES = "$request_processing_time ${}_processing_time $response_processing_time "
 _AWS_REQUEST = '$elb_status_code ${}_status_code $received_bytes $sent_bytes "$request" "$user_agent"'
-_AWS = {"time": "$time", "duration_factor": S, "status": "$elb_status_code", "path": "$request"}
+_AWS = {"time": "$time", "duration_factor": S, "status": "$elb_status_code", "path": "$request", "client": "$client"}
 
 _GIN = "[GIN] $time | $status | $latency | $client | $padded_method"
 
@@ -61,7 +61,7 @@ KNOWN: dict[str, Known] = {
         '$client - $user [$time] "$request" $status $size "$referer" "$user_agent" $count $quoted_texts ${duration}ms',)),
     "haproxy": Known("HAProxy", "lines", {
         "time": "$accept_date", "duration": "$Ta", "upstream": "$Tr", "duration_factor": MS, "status": "$status_code",
-        "path": "$http_request"}, patterns=(
+        "path": "$http_request", "server": "$backend", "retries": "$retries", "queued": "$Tw", "client": "$client"}, patterns=(
         "$client [$accept_date] $frontend $backend $TR/$Tw/$Tc/$Tr/$Ta $status_code $bytes_read $request_cookie $response_cookie "
         '$termination $actconn/$feconn/$beconn/$srv_conn/$retries $srv_queue/$backend_queue $headers"$http_request"',)),
     "envoy": Known("Envoy", "lines", {}, patterns=(
@@ -70,11 +70,11 @@ KNOWN: dict[str, Known] = {
         '"%REQ(X-FORWARDED-FOR)%"',
         f'{_ENVOY}"%DYNAMIC_METADATA(istio.mixer:status)%" "%UPSTREAM_TRANSPORT_FAILURE_REASON%" {_TIMES} "%REQ(X-FORWARDED-FOR)%"')),
     "aws_alb": Known("AWS Application Load Balancer", "lines", _AWS | {
-        "time_is": "end", "upstream": "$target_processing_time",
+        "time_is": "end", "upstream": "$target_processing_time", "server": "$target",
         "duration": "$request_processing_time + $target_processing_time + $response_processing_time"}, patterns=(
         f"$type $time $elb $client $target {_AWS_TIMES.format('target')}{_AWS_REQUEST.format('target')}",)),
     "aws_elb": Known("AWS Classic Load Balancer", "lines", _AWS | {
-        "upstream": "$backend_processing_time",
+        "upstream": "$backend_processing_time", "server": "$backend",
         "duration": "$request_processing_time + $backend_processing_time + $response_processing_time"}, patterns=(
         f"$time $elb $client $backend {_AWS_TIMES.format('backend')}{_AWS_REQUEST.format('backend')}",)),
     "aws_nlb": Known("AWS Network Load Balancer", "lines", {

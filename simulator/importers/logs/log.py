@@ -1,5 +1,6 @@
 """Parses a request log into columns."""
 
+from collections.abc import Sequence
 from operator import itemgetter
 
 import numpy as np
@@ -17,7 +18,7 @@ from simulator.importers.logs.source import Source
 from simulator.importers.logs.ticks import coarse_tick, spread
 from simulator.importers.logs.values import BAD
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.recordings.columns import Columns, numbered, slices
+from simulator.scenarios.recordings.columns import Column, Columns, numbered, slices
 from simulator.scenarios.recordings.requests import Reading, Requests
 
 REFUSED_SHOWN = 20
@@ -49,6 +50,8 @@ class _Log:
         refused = rows.refused[:REFUSED_SHOWN]
         if rows.lines:
             columns = roles.read(rows.columns)
+            if "server" in columns:
+                columns["line"] = _line_numbers(rows.lines)
             bad = np.logical_or.reduce([columns[name] == BAD for name in ("time", "duration", "demand") if name in columns])
             if bad.any():
                 self._refused_total += int(bad.sum())
@@ -74,6 +77,11 @@ class _Log:
             columns["endpoint"] = columns["endpoint"].astype(np.int8)
         if "key" in columns:
             columns["key"] = numbered(columns["key"])
+        servers = roles.servers.finalize(columns["server"]) if "server" in columns else []
+        for name in () if servers else ("server", "attempts", "line"):
+            columns.pop(name, None)
+        if "queued" in columns and columns["queued"].max() <= 0:
+            del columns["queued"]
         tick = _spread(columns, mapping) if mapping.spread else 0
         if mapping.time_is == "end" and "duration" in columns:
             for start, duration in zip(slices(columns["time"]), slices(columns["duration"]), strict=True):
@@ -86,7 +94,12 @@ class _Log:
             self._refused, self._refused_total, warnings + [spread_remark(tick)] * bool(tick))
         return Requests(
             columns["time"], reading, offset, columns.get("duration"), columns.get("upstream"), columns.get("demand"),
-            columns.get("endpoint"), endpoints, columns.get("status"), columns.get("key"))
+            columns.get("endpoint"), endpoints, columns.get("status"), columns.get("key"), server=columns.get("server"), servers=servers,
+            attempts=columns.get("attempts"), line=columns.get("line"), queued_ns=columns.get("queued"), hashed=columns.get("hashed"))
+
+
+def _line_numbers(lines: Sequence[int]) -> Column:
+    return np.arange(lines.start, lines.stop, dtype=np.int32) if isinstance(lines, range) else np.array(lines, np.int32)
 
 
 def _spread(columns: Columns, mapping: Mapping) -> int:

@@ -7,6 +7,7 @@ from pydantic import BaseModel, ConfigDict, Field, model_serializer
 
 from simulator.engine.words import N_
 from simulator.scenarios.checked import checked, loaded
+from simulator.importers.logs.hashes import Hash
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.patterns import roles
 
@@ -18,6 +19,9 @@ Format = Literal[
     "aws_nlb", "gatling", "vegeta_csv", "aws_cloudfront", "iis", "w3c", "nginx_json", "traefik_json", "caddy", "envoy_json", "vegeta", "k6_json",
     "jmeter_xml", "mooncake", "k6_csv", "jmeter_csv", "ab",
     "azure_functions", "gin", "har", "ecs", "elastic_apm"]
+
+OPTIONAL = ("server", "retries", "queued", "client")
+"""Columns of a known format that a custom pattern may leave out."""
 
 _FIRST = {"format", "header", "delimiter", "time", "time_unit", "demand", "demand_factor"}
 
@@ -37,6 +41,9 @@ class Mapping(BaseModel):
     seconds for each 1 (null: guessed), status, method, path, query, and key (what a cache is asked for).
     time_is says which moment of a request the time is; spread: requests of one tick of a coarse clock
     are spread over it.
+
+    A proxy's log may also have server (the upstream server), retries, queued (the time in the proxy's queue) and client (its address).
+    hash selects the hash function of NGINX or HAProxy that is applied to each request's path or client.
     """
 
     model_config = ConfigDict(extra="forbid", strict=True, frozen=True)
@@ -64,6 +71,11 @@ class Mapping(BaseModel):
     path: str | None = Field(default=None, title=N_("Path or request line"), min_length=1, max_length=200)
     query: str | None = Field(default=None, title=N_("Query"), min_length=1, max_length=200)
     key: str | None = Field(default=None, title=N_("Cache key"), min_length=1, max_length=200)
+    server: str | None = Field(default=None, title=N_("Upstream server"), min_length=1, max_length=200)
+    retries: str | None = Field(default=None, title=N_("Retries"), min_length=1, max_length=200)
+    queued: str | None = Field(default=None, title=N_("Time in the proxy's queue"), min_length=1, max_length=200)
+    client: str | None = Field(default=None, title=N_("Client address"), min_length=1, max_length=200)
+    hash: Hash | None = Field(default=None, title=N_("Hash function of the proxy"))
 
     @model_serializer(mode="wrap")
     def _as_json(self, whole):
@@ -85,8 +97,9 @@ def _of_pattern(told: dict) -> dict:
     """What a known pattern, or the variables of another, say without being asked."""
     known = KNOWN.get(told["format"]) if isinstance(told.get("format"), str) else None
     if known and known.patterns and known.mapping:
-        return dict(known.mapping)
+        pattern = str(told.get("pattern") or known.patterns[0])
+        return {name: value for name, value in known.mapping.items() if name not in OPTIONAL or str(value) in pattern}
     pattern = told.get("pattern") or (known.patterns[0] if known and known.patterns else None)
     if isinstance(pattern, str):
         return roles(pattern, "time" in told)
-    return {"path": "request", "status": "status"} if told.get("format") == "combined" else {}
+    return {"path": "request", "status": "status", "client": "client"} if told.get("format") == "combined" else {}

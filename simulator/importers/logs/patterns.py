@@ -41,6 +41,9 @@ MEANINGS: dict[str, list[tuple[str, dict[str, object]]]] = {
     "path": [(r"\$request", {}), (r"%r", {}), (r"\$request_uri", {}), (r"\$uri", {}), (r"%U", {}),
              (r"%REQ\((X-ENVOY-ORIGINAL-PATH\?)?:PATH\)%", {})],
     "query": [(r"\$(args|query_string)", {}), (r"%q", {})],
+    "server": [(r"\$upstream_addr", {}), (r"%UPSTREAM_HOST%", {}), (r"%UPSTREAM_REMOTE_ADDRESS%", {}),
+               (r"%\{BALANCER_WORKER_(NAME|ROUTE)\}e", {})],
+    "client": [(r"\$remote_addr", {}), (r"%[ah]", {}), (r"%DOWNSTREAM_REMOTE_ADDRESS(_WITHOUT_PORT)?%", {})],
 }
 """For each role, the variables that can fill it in order of preference, and the Mapping fields that each implies."""
 

@@ -102,7 +102,7 @@ def _lines(lines: list[str]) -> Mapping | None:
                 return found
     plain_rows = first_rows(combined := Combined(some), some)
     if len(plain_rows) * 2 > len(some) and "extra 1" not in combined.columns:
-        return Mapping(format="combined", header=False, time="time", path="request", status="status")
+        return Mapping(format="combined", header=False, time="time", path="request", status="status", client="client")
     found_roles = inferred(some)
     if found_roles and fitted(found_roles["pattern"], tuple(lines))[1] > 0.5:
         return Mapping.model_validate({"header": False, **found_roles})

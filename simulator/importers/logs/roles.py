@@ -9,16 +9,18 @@ import numpy as np
 from simulator.engine.words import N_
 from simulator.importers.logs.endpoints import Endpoints, keys
 from simulator.importers.logs.formats import Cutter, Rows
+from simulator.importers.logs.hashes import hashes, source_role
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import column_indices, first_rows
 from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.servers import Servers, are_addresses, attempts_after_retries
 from simulator.importers.logs.units import length_seconds, time_unit
 from simulator.importers.logs.values import BAD, CachedParser, Column, Times, codes, decimal_mark, demands, lengths
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.requests import UNKNOWN
 
 Cells = list[Sequence[str]]
-_ROLES = ("time", "duration", "upstream", "demand", "status", "method", "path", "query", "key")
+_ROLES = ("time", "duration", "upstream", "demand", "status", "method", "path", "query", "key", "server", "retries", "queued")
 
 
 class Roles:
@@ -36,6 +38,8 @@ class Roles:
         self._only = [(self._index(at), re.compile(fits)) for name, fits in (known.only if known else {}).items()
                       for at in column_indices(name, parser.columns)]
         self._at = {role: self._resolved(role) for role in _ROLES if getattr(mapping, role)}
+        if mapping.hash:
+            self._at[source_role(mapping.hash)] = self._resolved(source_role(mapping.hash))
         rows = first_rows(parser, head)
         self._first: Cells = [[row[at] for row in rows] for at in self.indices]
         self._read_by(mapping)
@@ -52,6 +56,9 @@ class Roles:
         work = self._first[self._at["demand"][0]] if "demand" in self._at else []
         self._demands = demands(mapping.factor_ns(), decimal_mark(work, mapping.delimiter))
         self._codes: CachedParser = codes()
+        servers = self._joined("server", self._first) if "server" in self._at else []
+        self.servers = Servers(are_addresses(servers) or mapping.server == "$upstream_addr")
+        self._attempts = attempts_after_retries()
 
     def requests_only(self, rows: Rows) -> Rows:
         """Drop the rows that are not requests in this format."""
@@ -75,6 +82,20 @@ class Roles:
             found["endpoint"], found["key"] = self.endpoints.columns(self._requests(cells))
         if "key" in self._at:
             found["key"] = keys(cells[self._at["key"][0]])
+        return found | self._balancing(cells)
+
+    def _balancing(self, cells: Cells) -> dict[str, Column]:
+        """The columns that describe what the proxy did with each request."""
+        found: dict[str, Column] = {}
+        if "server" in self._at:
+            found["server"], found["attempts"] = self.servers.columns(self._joined("server", cells))
+            if "retries" in self._at:
+                counted = self._attempts.column(cells[self._at["retries"][0]]).astype(np.int8)
+                found["attempts"] = np.where(counted > 1, counted, found["attempts"])
+        if "queued" in self._at:
+            found["queued"] = np.maximum(self._length("queued", cells), UNKNOWN)
+        if name := self._mapping.hash:
+            found["hashed"] = hashes(name, self._requests(cells) if source_role(name) == "path" else cells[self._at["client"][0]])
         return found
 
     def reason(self, cells: Cells, at: int) -> Phrase:

@@ -45,6 +45,11 @@ class Requests:
     endpoint: int8[n], indices into `endpoints` (method and path, with IDs replaced).
     status: int16[n].
     key: int32[n], numbered from 0 and equal for requests to the same resource.
+    server: int16[n], indices into `servers`: the upstream server of the last attempt. Names are as logged, in natural order.
+    attempts: int8[n], the number of attempts; 0 if the proxy tried no server. Present with `server`.
+    line: int32[n], the line number in the file. A proxy logs requests in order of completion. Present with `server`.
+    queued_ns: int64[n], the time in the proxy's own queue. None also if no request was queued.
+    hashed: uint32[n], the proxy's hash of the request, if the mapping names a hash.
     """
 
     start_ns: Column
@@ -57,3 +62,21 @@ class Requests:
     endpoints: Sequence[str] = field(default_factory=list)
     status: Column | None = None
     key: Column | None = None
+    server: Column | None = None
+    servers: Sequence[str] = field(default_factory=list)
+    attempts: Column | None = None
+    line: Column | None = None
+    queued_ns: Column | None = None
+    hashed: Column | None = None
+
+    @property
+    def logged_ns(self) -> Column | None:
+        """The timestamps as logged, before spreading, on the axis of `start_ns`; None for a fine clock. Computed on each access."""
+        tick = self.reading.tick_ns
+        if not tick:
+            return None
+        logged: Column = self.start_ns + self.offset_ns
+        if self.reading.time_is == "end" and self.duration_ns is not None:
+            logged += self.duration_ns.clip(0)
+        logged -= logged % tick + self.offset_ns
+        return logged
