@@ -11,15 +11,16 @@ from simulator.importers.logs.preview import Preview, columns_of, figures, first
 from simulator.importers.logs.proposal import agreed
 from simulator.importers.logs.provenance import OF_LINES, formats, provenance
 from simulator.importers.logs.reading import Source, head_rows, read_source
+from simulator.scenarios.recordings.current import CurrentSetup
 from simulator.scenarios.recordings.recording import Recording
 from simulator.importers.logs.replay import SERVERS_AT_MOST, readable, scenario
 
-__all__ = ["OF_LINES", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview", "provenance", "read", "readable",
+__all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview", "provenance", "read", "readable",
            "replay", "scenario"]
 
 
 def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, limits: Limits | None = None,
-            servers: int | None = None) -> Preview:
+            servers: int | None = None, current: CurrentSetup | None = None) -> Preview:
     """Read `file` once through and show what it holds, as `mapping` says; what it leaves open is as it seems.
 
     servers: how many answer its requests today, if anybody knows: it tells their work from their waiting.
@@ -28,16 +29,16 @@ def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None
     source = Source(file, limits)
     mapping = agreed(mapping, source.head)
     names, rows = head_rows(mapping, source.head)
-    recording = read_source(source, _name(filename), mapping, limits, today(servers))
+    recording = read_source(source, _name(filename), mapping, limits, today(servers or (current and current.servers)))
     return Preview(mapping, columns_of(names, rows), first_rows(rows), recording)
 
 
 def read(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, limits: Limits | None = None,
-         servers: int | None = None) -> Recording:
+         servers: int | None = None, current: CurrentSetup | None = None) -> Recording:
     """The Recording in `file`, called `filename`; servers as for `preview`. Mistake says what is wrong; status 413 where it is too large."""
     limits = limits or Limits()
     source = Source(file, limits)
-    return read_source(source, _name(filename), agreed(mapping, source.head), limits, today(servers))
+    return read_source(source, _name(filename), agreed(mapping, source.head), limits, today(servers or (current and current.servers)))
 
 
 def replay(recording: Recording, servers: int | None = None) -> dict:

@@ -17,8 +17,8 @@ from simulator.scenarios.recordings.columns import slices
 from simulator.scenarios.recordings.packing import packed, unpacked
 from simulator.scenarios.recordings.requests import Reading
 
-COLUMNS = ("arrival_ns", "demand_ns", "duration_ns", "endpoint", "status", "asked")
-REPLAYED = ("arrival_ns", "demand_ns", "asked", "endpoint")
+COLUMNS = ("arrival_ns", "demand_ns", "duration_ns", "endpoint", "status", "asked", "hashed")
+REPLAYED = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed")
 """Columns that a replay depends on, and so does the digest."""
 
 SEAL = "sha256:"
@@ -43,6 +43,7 @@ class Recording:
     What a log tells besides, None where it does not: duration_ns, how long each request took as logged
     (-1: not told); endpoint, places in `endpoints`, some of whose names may be sealed; status codes; asked, numbers from 0 that are equal for requests
     which ask for the same thing. reading: how the log was read; work_is: where the work is known from (work.SOURCES).
+    hashed: the proxy's own 32-bit hash of each request's key.
     """
 
     name: str
@@ -60,6 +61,7 @@ class Recording:
     reading: Reading | None = None
     work_is: str = ""
     calibration: Calibration | None = None
+    hashed: NDArray[np.int64] | None = None
 
     def __post_init__(self) -> None:
         """Arrays become read-only: a Recording is shared between Runs."""
