@@ -9,6 +9,8 @@ from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.hot_reload import derived
 from simulator.engine.system import System, registered
 from simulator.engine.words import N_
+from simulator.runs.told import said
+from simulator.scenarios import validation
 
 NO_BUG = N_("None (correct implementation)")
 SHORT_CONFIG = 64 * 1024
@@ -27,6 +29,21 @@ def systems() -> tuple[dict, ...]:
         "objective": system.replicate is not None,
         **_protocol(system),
     } for system in registered().values())
+
+
+def with_validation(system: dict) -> dict:
+    """A translated system with its measured error against real software, and the same for each of its presets."""
+    results = validation.measured_errors(system["key"])
+    measured = {result.key: result.sentence for result in results}
+    groups = [system, *system["schema"].get("$defs", {}).values()]
+    for preset in (preset for group in groups for preset in group.get("presets", ())):
+        preset["validation"] = {"validated": preset["key"] in measured, "sentence": said(measured.get(preset["key"], validation.NOT_VALIDATED))}
+    return system | {"validation": [result.document(said) for result in results]}
+
+
+def strategy_titles() -> dict[str, str]:
+    """The load balancer's strategies by name, untranslated."""
+    return _choices("load_balancer")["strategy"][1]
 
 
 def _preset(preset) -> dict:

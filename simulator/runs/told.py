@@ -11,6 +11,15 @@ STORED_ONLY = (N_("Time limit reached: {most} s of compute time."), N_("The run 
 """Errors that released versions stored. Listing them keeps their translations in the catalogue."""
 
 
+ADVICE = "advice"
+"""The key under which a Run's summary holds its warnings, prediction and lines to change, by language (advice/summary.py)."""
+
+
+def said(sentence: str) -> str:
+    """`sentence` in the language in force."""
+    return sentence.say(gettext) if isinstance(sentence, Phrase) else sentence
+
+
 def kept(sentence: str) -> dict | str:
     """`sentence` as JSON that still knows its template and values."""
     if not isinstance(sentence, Phrase):
@@ -28,27 +37,35 @@ def told_summary(summary: dict | None) -> dict | None:
     """A Run's summary with what the judges say, or the titles of its system's numbers, in the language in force."""
     if summary and "recording" in summary:
         summary = {**summary, "recording": told_reading(summary["recording"])}
+    if summary and ADVICE in summary:
+        summary = {name: value for name, value in summary.items() if name != ADVICE} | in_language(summary[ADVICE])
+    if summary and (warnings := with_log_warnings(summary.get("recording"), summary.get("warnings", []))):
+        summary = {**summary, "warnings": warnings}
     if summary and "metrics" in summary:
         summary = {**summary, "metrics": [{**metric, "title": gettext(metric["title"])} for metric in summary["metrics"]]}
     if not summary or "stability_template" not in summary:
         return summary
-    said = {name: Phrase(summary[f"{name}_template"], **summary[f"{name}_values"]).say(gettext)
+    sentences = {name: Phrase(summary[f"{name}_template"], **summary[f"{name}_values"]).say(gettext)
             for name in ("stability", "service", "failures", "bottleneck_sentence", "unused_link")
             if f"{name}_template" in summary}  # older versions say nothing of the service
     objective = summary.get("objective")
     if objective:
-        said["objective"] = {**objective, "sentence": Phrase(objective["template"], **objective["values"]).say(gettext)}
-    return {**summary, **said}
+        sentences["objective"] = {**objective, "sentence": Phrase(objective["template"], **objective["values"]).say(gettext)}
+    return {**summary, **sentences}
 
 
 def told_reading(reading: dict | None) -> dict | None:
     """How a recorded log was read (importers/logs/provenance.py), its sentences in the language in force."""
     if not reading:
         return None
-    calibration = reading["calibration"] and {**reading["calibration"], "sentence": told(reading["calibration"]["sentence"])}
-    rows = [{**row, "reason": told(row["reason"])} for row in reading.get("refused_rows", ())]
-    return {**reading, **{name: reading[name] and told(reading[name]) for name in ("format_title", "work")}, "calibration": calibration,
-            "warnings": [told(warning) for warning in reading["warnings"]], **({"refused_rows": rows} if "refused_rows" in reading else {})}
+    return _told_within(reading)
+
+
+def with_log_warnings(reading: dict | None, warnings: list[str]) -> list[str]:
+    """`warnings` after those of a log's translated reading, which begin with the calibration's verdict if that is negative."""
+    calibration = reading and reading["calibration"]
+    verdict = [calibration["sentence"]] if calibration and not calibration["trusted"] else []
+    return list(dict.fromkeys([*verdict, *(reading["warnings"] if reading else ()), *warnings]))
 
 
 def told_each(texts: dict[str, str]) -> dict[str, str]:
@@ -61,6 +78,13 @@ def in_language(text: dict | str) -> str:
     if not isinstance(text, dict):
         return text
     return text.get((get_language() or "en").lower()) or text["en"]
+
+
+def _told_within(value):
+    """JSON with every sentence that `kept` made in the language in force."""
+    if isinstance(value, dict):
+        return told(value) if value.keys() == {"template", "values"} else {name: _told_within(inner) for name, inner in value.items()}
+    return [_told_within(inner) for inner in value] if isinstance(value, list) else value
 
 
 def _phrase(stored: dict) -> Phrase:

@@ -10,7 +10,7 @@ from django.utils.translation import get_language
 
 from simulator.runs import Mistake, access, service, told
 from simulator.runs.models import Comparison, Recording, Run, Scenario
-from simulator.runs.systems import chosen_of, derived, nodes_of
+from simulator.runs.systems import chosen_of, derived, nodes_of, with_validation
 from simulator.web.words import translated
 
 log = logging.getLogger(__name__)
@@ -39,7 +39,7 @@ def system(key: str) -> dict | None:
 def _system(key: str, _language: str) -> dict:
     """The same for all who read this language, so it is translated once: that takes longer than the rest of a stage's page."""
     found = next(found for found in service.systems() if found["key"] == key)
-    return {**translated(found), "url": reverse("system", args=[key])}
+    return {**with_validation(translated(found)), "url": reverse("system", args=[key])}
 
 
 def card(scenario: Scenario, who) -> dict:

@@ -327,6 +327,7 @@ class SystemShape(s.Serializer):
     left_out = s.ListField(child=s.CharField())
     presets = s.ListField(child=Free(), help_text=N_("Named option sets, such as a product's defaults: the Config overrides and the "
                                                      "source of each value."))
+    validation = s.ListField(child=Free(), help_text=N_("The measured error against each real program; empty if there is none."))
     kernel = s.ChoiceField(choices=("traffic", "actors"), help_text=N_(
         "The kind of model: a queueing model or a real protocol implementation."))
     messages = s.ListField(child=Free())

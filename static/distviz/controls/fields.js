@@ -41,7 +41,7 @@ export function Field({ form, node, path, value, nullable = false, bare = false,
   const error = form.errorAt(path);
   const [open, setOpen] = useState(false);
   const id = idOf(path);
-  const before = form.baseAt(path);
+  const before = form.baseAt(path) === undefined && path.startsWith("config.") && node.only_set ? node.default : form.baseAt(path);
   const changed = before !== undefined && !same(before, value);
   return html`<div class="field ${changed ? "changed" : ""}" data-path=${path}>
     <div class=${bare ? "visually-hidden" : "field-head"}>

@@ -2,7 +2,8 @@
 
 import { useRef, useState } from "../lib/html.js";
 
-/** {over, zone, pick}: whether something is held above the place, the place's handlers, and that of an input for files. */
+/** {over, zone, pick}: whether something is held above the place, the place's handlers, and that of an input for files.
+ *  `choose` gets the first file, and a list of all. */
 export function useDrop(choose) {
   const [over, setOver] = useState(false);
   const depth = useRef(0);
@@ -15,10 +16,10 @@ export function useDrop(choose) {
     event.preventDefault();
     depth.current = 0;
     setOver(false);
-    choose(event.dataTransfer.files[0]);
+    choose(event.dataTransfer.files[0], [...event.dataTransfer.files]);
   };
   const pick = (event) => {
-    choose(event.target.files[0]);
+    choose(event.target.files[0], [...event.target.files]);
     event.target.value = ""; // the same file can be chosen again after it was changed
   };
   return { over, pick, zone: { onDragEnter: enter(1), onDragLeave: enter(-1), onDragOver: (event) => event.preventDefault(), onDrop: drop } };

@@ -42,10 +42,18 @@ function Result({ state, urls }) {
     ${chosen !== null && view(model.studied ? MetricCell : CellView, t("Configuration details"), { close: () => setChosen(null) })}
     ${experiment.kind === "grid" && numbers && view(model.studied ? MetricTables : Tables, t("Results"))}
     ${numbers && !model.studied && view(Tails, t("Tail latency"))}
+    ${experiment.changes?.length > 0 && html`<${Changes} choices=${experiment.changes} />`}
     <${ReadingNote} reading=${experiment.recording} />
     <${Assumptions} sentences=${experiment.assumptions} />
     <${Files} experiment=${experiment} url=${url} />
   </div>`;
+}
+
+/** Only a scenario that came from a proxy configuration needs this module. */
+function Changes({ choices }) {
+  const [module, setModule] = useState(null);
+  useEffect(() => void import("../results/proxy_changes.js").then(setModule), []);
+  return module && html`<${module.ProxyChanges} choices=${choices} />`;
 }
 
 /** Asks again, while something goes on, for what is new since the last answer. */

@@ -6,6 +6,7 @@ import { number, short, span } from "../lib/format.js";
 import { sloText } from "../lib/slo.js";
 import { ask } from "../lib/rest.js";
 import { unattended } from "../lib/unattended.js";
+import { Warnings } from "../recordings/reading_note.js";
 import { asks } from "./sizing.js";
 
 const STATES = {
@@ -23,6 +24,7 @@ export function Head({ experiment, url, put, measure }) {
     setWrong(error.message);
   });
   const [tone, title] = STATES[experiment.state];
+  const calibration = experiment.recording?.calibration; // a negative verdict is among the warnings
   const awaits = typeof experiment.compiled === "number";
   const [done, total] = awaits ? [experiment.compiled, 1] : [experiment.done, Math.max(1, experiment.total)];
   return html`<section class=${`panel experiment-answer ${experiment.state}`} aria-labelledby="answer">
@@ -36,6 +38,8 @@ export function Head({ experiment, url, put, measure }) {
     ${experiment.sizing && html`<p class="experiment-asked">${asks(experiment.sizing)}</p>`}
     ${!experiment.sizing && experiment.objective && html`<p class="experiment-asked">${t("SLO: {promise}", { promise: sloText(experiment.objective) })}</p>`}
     <p class="experiment-sentence" role="status">${sentence(experiment, going, measure)}</p>
+    <${Warnings} warnings=${experiment.warnings} />
+    ${calibration?.trusted && html`<p class="quiet-text small">${calibration.sentence}</p>`}
     ${experiment.unattended && html`<p class="note warning" role="status">${unattended()}</p>`}
     ${going && experiment.answer && html`<p class="quiet-text small">${t("Preliminary results: the confidence intervals narrow as more seeds finish.")}</p>`}
     ${(wrong || experiment.error) && html`<p class="note warning" role="alert">${wrong || experiment.error}</p>`}

@@ -55,9 +55,14 @@ export function complete(raw, root, value) {
   if (both) return completeChoice(both, root, value);
   if (node.type === "array") return Array.isArray(value) ? value.map((item) => complete(node.items, root, item)) : value;
   if (!node.properties || typeof value !== "object" || value === null) return value;
-  const silent = (key) => node.properties[key]?.only_set && !value[key]; // the server does not write it either
   const filled = Object.entries(node.properties).map(([key, child]) => [key, complete(child, root, value[key])]);
-  return Object.fromEntries(Object.entries({ ...value, ...Object.fromEntries(filled) }).filter(([key]) => !silent(key)));
+  const omitted = (key, inner) => node.properties[key]?.only_set && same(inner, complete(node.properties[key], root, undefined));
+  return Object.fromEntries(Object.entries({ ...value, ...Object.fromEntries(filled) }).filter(([key, inner]) => !omitted(key, inner)));
+}
+
+/** The value in effect. Documents omit an `only_set` option at its default, and a form may hold only a part of such a group. */
+export function effective(raw, root, value) {
+  return raw.only_set ? complete(raw, root, value) : value;
 }
 
 /** `config` with `overrides` laid over it, object by object; where they name another choice, theirs replaces the old one. */
@@ -113,8 +118,8 @@ export function problems(raw, root, value, path) {
   const both = union(node, root);
   const object = both ? chosen(both, value).node : node;
   if (object.properties) {
-    const there = Object.entries(object.properties).filter(([key, child]) => !(child.only_set && value?.[key] === undefined));
-    return there.flatMap(([key, child]) => problems(child, root, value?.[key], `${path}.${key}`));
+    return Object.entries(object.properties).flatMap(([key, child]) =>
+      problems(child, root, effective(child, root, value?.[key]), `${path}.${key}`));
   }
   if (node.type === "array") return problemsOfList(node, root, value, path);
   const sentence = problem(node, value);
@@ -169,8 +174,10 @@ export function changes(raw, root, before, after, path, titles = []) {
   const here = { path, titles, before, after, node };
   if (both && before?.[both.tag] !== after?.[both.tag]) return [here];
   if (!object.properties || before === null || after === null) return [here];
-  return Object.entries(object.properties).flatMap(([key, child]) =>
-    changes(child, root, before?.[key], after?.[key], `${path}.${key}`, [...titles, unwrap(child, root).node.title ?? key]));
+  return Object.entries(object.properties).flatMap(([key, child]) => {
+    const [old, now] = [before, after].map((value) => effective(child, root, value?.[key]));
+    return changes(child, root, old, now, `${path}.${key}`, [...titles, unwrap(child, root).node.title ?? key]);
+  });
 }
 
 /** Whether two JSON values say the same. */
@@ -194,6 +201,7 @@ export function said(raw, root, value) {
   if (Array.isArray(value)) return value.map((item) => said(node.items, root, item)).join(" + ");
   if (typeof value === "object") return saidObject(node, root, value);
   if (typeof value === "number") return quantity(number(value, 6), node.unit);
+  if (typeof value === "boolean") return value ? t("yes") : t("no");
   return node.enum ? valueTitle(node, value) : String(value);
 }
 

@@ -3,6 +3,7 @@
 import { html, useEffect, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { same } from "../lib/schema.js";
+import { CurrentSetup, HashKey } from "./current_setup.js";
 
 const CALM_MS = 350; // a person who types on is not interrupted
 
@@ -14,47 +15,51 @@ const OWN = ["csv", "jsonl", "pattern"]; // what a person can say of a file that
 const DELIMITERS = { ",": t("comma"), ";": t("semicolon"), "\t": t("tab"), "|": t("pipe"), " ": t("space") };
 const SETTLED_BY = { time: ["time_unit", "time_is"], duration: ["duration_factor"] }; // said of one column, wrong for another
 
-/** `preview(mapping, servers)` is called a moment after a change; `keep(mapping, name, servers)` at the end. `titles`: of formats. */
-export function MappingForm({ look, file, titles, wrong, busy, preview, keep }) {
+const UNKNOWN = { servers: "", workers: "", strategy: "" };
+
+/** `preview(settings)` is called a moment after a change; `keep(settings, name)` at the end. `titles`: of formats.
+ *  For `settings` and `config`, see import_state.js. */
+export function MappingForm({ look, file, config, titles, strategies, wrong, busy, preview, keep }) {
   const [mapping, setMapping] = useState(look.mapping);
-  const [servers, setServers] = useState("");
+  const [setup, setSetup] = useState(UNKNOWN);
   const [name, setName] = useState(file.name.replace(/(\.(csv|tsv|txt|log|jsonl?|ndjson))?(\.gz)?$/i, ""));
-  const asked = useRef({ mapping: look.mapping, servers: "" });
+  const asked = useRef({ mapping: look.mapping, setup: UNKNOWN });
+  const settings = { mapping, ...setup, ...(config && { strategy: "" }) };
+  const waiting = Boolean(config && !config.report);
   useEffect(() => {
     asked.current = { ...asked.current, mapping: look.mapping };
     setMapping(look.mapping); // what was left open is known now
   }, [look]);
   useEffect(() => {
-    const now = { mapping, servers };
+    const now = { mapping, setup };
     if (busy || same(now, asked.current)) return undefined;
     const timer = setTimeout(() => {
       asked.current = now;
-      preview(mapping, servers);
+      preview(settings);
     }, CALM_MS);
     return () => clearTimeout(timer);
-  }, [mapping, servers, busy]);
+  }, [mapping, setup, busy]);
   const change = (part) => {
     const open = Object.keys(part).flatMap((role) => SETTLED_BY[role] ?? []);
     setMapping({ ...Object.fromEntries(Object.entries(mapping).filter(([field]) => !open.includes(field))), ...part });
   };
-  const stale = !same({ mapping, servers }, asked.current) || !same(mapping, look.mapping);
+  const stale = !same({ mapping, setup }, asked.current) || !same(mapping, look.mapping);
   const submit = (event) => {
     event.preventDefault();
-    keep(mapping, name.trim() || file.name, servers);
+    keep(settings, name.trim() || file.name);
   };
   const shared = { look, mapping, change, wrongAt: (field) => wrong?.field === `mapping.${field}` && wrong.message };
   return html`<form class="panel stack" noValidate onSubmit=${submit} aria-labelledby="mapping-title">
     <h2 id="mapping-title">${t("Import settings")}</h2>
     <${Form} ...${shared} titles=${titles} ask=${setMapping} />
     <${Select} id="time_is" label=${t("Timestamp position")} value=${mapping.time_is ?? "start"} options=${MOMENTS} wrong=${shared.wrongAt("time_is")} pick=${(time_is) => change({ time_is })} />
-    <div class="field"><label for="mapping-servers">${t("Current number of servers")}</label>
-      <input class="input" id="mapping-servers" inputmode="numeric" autocomplete="off" placeholder=${t("unknown")} value=${servers} onInput=${(event) => setServers(event.target.value.trim())}
-        aria-invalid=${wrong?.field === "servers" ? "true" : undefined} aria-describedby="mapping-servers-help" />
-      ${wrong?.field === "servers" && html`<p class="field-error" role="alert">${wrong.message}</p>`}
-      <p class="field-help" id="mapping-servers-help">${t("Used to separate service time from queueing time. If a server handles several requests concurrently, count each of its workers as one server.")}</p></div>
+    <${CurrentSetup} setup=${setup} found=${look.reading?.setup ?? look.reading?.calibration} strategies=${config ? null : strategies} wrong=${wrong}
+      change=${(part) => setSetup({ ...setup, ...part })} />
+    <${HashKey} mapping=${mapping} wrong=${shared.wrongAt("hash")} pick=${(hash) => change({ hash })} />
     <${Columns} ...${shared} />
     <div class="field"><label for="mapping-name">${t("Name")}</label><input class="input" id="mapping-name" maxlength="200" value=${name} onInput=${(event) => setName(event.target.value)} /></div>
-    <button type="submit" class="button primary" disabled=${busy || stale}>${t("Import")}</button>
+    <button type="submit" class="button primary" disabled=${busy || stale || waiting}>${t("Import")}</button>
+    ${waiting && html`<p class="field-help">${t("Choose an upstream above first.")}</p>`}
     ${stale && !wrong && html`<p class="field-help" role="status">${t("Re-reading the file with these columns…")}</p>`}
   </form>`;
 }
@@ -103,6 +108,10 @@ function Columns({ look, mapping, change, wrongAt }) {
       <p class="field-help" id="mapping-demand_factor-help">${example(look, mapping)}</p></div>`}
     ${columnOf("path", t("Path or request line"), none)}
     ${columnOf("status", t("Status code"), none)}
+    ${columnOf("server", t("Upstream server"), none)}
+    ${columnOf("retries", t("Retries"), none)}
+    ${columnOf("queued", t("Time in the proxy's queue"), none)}
+    ${columnOf("client", t("Client address"), none)}
     ${columnOf("key", t("Cache key"), mapping.path ? t("path and query string") : none)}
   </div></details>`;
 }

@@ -1,9 +1,16 @@
-// A collapsible note that a result replays a log.
+// Notes beside a result: that it replays a log, and its warnings.
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number } from "../lib/format.js";
 import { Reading } from "./reading.js";
+
+/** Warnings of the log, the proxy configuration and the options. */
+export function Warnings({ warnings }) {
+  if (!warnings?.length) return null;
+  return html`<ul class="note warning result-warnings" aria-label=${t("Warnings")}>
+    ${warnings.map((sentence) => html`<li key=${sentence}>${sentence}</li>`)}</ul>`;
+}
 
 /** `reading`: see importers/logs/provenance.py; null if no log is replayed. */
 export function ReadingNote({ reading }) {

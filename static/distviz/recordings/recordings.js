@@ -1,16 +1,17 @@
-// Import of a log: choose a file, look at what it holds, say which column is what, keep it.
+// The import page: choose a log, a proxy configuration or both, check how they are read, and save them.
 
-import { html, render, useState } from "../lib/html.js";
+import { html, render, useMemo, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { number, span, three } from "../lib/format.js";
-import { upload } from "../lib/rest.js";
 import { ago } from "../controls/relative_time.js";
 import { Busy, useTask } from "../controls/progress_button.js";
 import { useDrop } from "../controls/file_drop.js";
-import { MappingForm } from "./column_mapping.js";
-import { Doubts, RecordingFacts } from "./contents.js";
-import { Question } from "./question.js";
-import { Reading } from "./reading.js";
+import { Guard } from "../controls/error_boundary.js";
+import { LazyModule } from "../controls/lazy.js";
+import { ImportState } from "./import_state.js";
+
+const LogPanel = new LazyModule(() => import("./log_panel.js")).component("LogPanel");
+const ProxyPanel = new LazyModule(() => import("./proxy_panel.js")).component("ProxyPanel");
 
 function sized(bytes) {
   if (bytes < 1e3) return `${bytes} B`;
@@ -18,87 +19,68 @@ function sized(bytes) {
   return `${bytes < 1e7 ? three(bytes / 1e6) : Math.floor(bytes / 1e6)} MB`;
 }
 
-function form(file, fields) {
-  const data = new FormData();
-  for (const [name, value] of Object.entries(fields)) if (value !== undefined) data.append(name, value);
-  data.append("file", file);
-  return data;
-}
-
 function Import({ data }) {
-  const [file, setFile] = useState(null);
-  const [look, setLook] = useState(null);
+  const state = useMemo(() => new ImportState(data.urls), []);
+  const [log, config] = [state.log.value, state.config.value];
   const [wrong, setWrong] = useState(null);
   const [task, start] = useTask();
   const guarded = (label, work) => start(label, async (tools) => {
     setWrong(null);
     try {
-      await work(tools);
+      const created = await work(tools);
+      if (created) window.location.assign(created);
     } catch (error) {
       if (error.field === undefined) throw error;
       setWrong(error);
     }
   });
-  const preview = (chosen, mapping, servers) => guarded(t("Reading {name}", { name: chosen.name }), async (tools) => {
-    const found = await upload(data.urls.preview, form(chosen, { mapping: mapping && JSON.stringify(mapping), servers: servers || undefined }), tools);
-    if (!found.send_to) return setLook(found);
-    const made = await upload(found.send_to, form(chosen, {}), tools); // it is no log, but shows an architecture
-    window.location.assign(made.url);
-  });
-  const choose = (chosen) => {
-    if (!chosen) return;
-    setFile(chosen);
-    setLook(null);
-    if (chosen.size > data.upload_bytes_at_most) return setWrong({ field: "file", message: t("{name} is too large. The upload limit is {size}.", { name: chosen.name, size: sized(data.upload_bytes_at_most) }) });
-    preview(chosen);
+  const reading = (file, work) => guarded(t("Reading {name}", { name: file.name }), work);
+  const choose = (first, all) => {
+    if (!first) return;
+    const large = all.find(({ size }) => size > data.upload_bytes_at_most);
+    if (large) return setWrong({ field: "file", message: t("{name} is too large. The upload limit is {size}.", { name: large.name, size: sized(data.upload_bytes_at_most) }) });
+    if (all.length > 2) return setWrong({ field: "file", message: t("Choose at most two files: a log and a proxy configuration.") });
+    LogPanel.load();
+    const [smaller, larger] = all.sort((a, b) => a.size - b.size); // the configuration first, so that the log is sent only once
+    reading(larger ?? smaller, async (tools) => (await state.add(smaller, tools)) ?? (larger && state.add(larger, tools)));
   };
-  const keep = (mapping, name, servers) => guarded(t("Importing {name}", { name }), async (tools) => {
-    const made = await upload(data.urls.recordings, form(file, { mapping: JSON.stringify(mapping), name, servers: servers || undefined }), tools);
-    window.location.assign(made.url);
-  });
-  const open = wrong && wrong.field.startsWith("mapping") && !look;
-  const general = wrong && !open && !wrong.field.startsWith("mapping") && wrong.field !== "servers";
+  const files = [
+    log && { file: log.file, kind: t("Log"), remove: () => { state.log.value = null; setWrong(null); } },
+    config && { file: config.file, kind: t("Proxy configuration"), remove: () => reading(config.file, (tools) => state.readConfig(null, tools)) },
+  ].filter(Boolean);
+  const busy = Boolean(task);
+  const atField = log && wrong && (wrong.field.startsWith("mapping") || ["servers", "workers"].includes(wrong.field));
   return html`<div class="stack">
-    <${Drop} choose=${choose} file=${file} may=${data.who.may_create} most=${data.upload_bytes_at_most} small=${Boolean(look)} />
-    ${general && html`<p class="note error" role="alert">${wrong.message}</p>`}
+    <${Drop} choose=${choose} files=${files} busy=${busy} may=${data.who.may_create} most=${data.upload_bytes_at_most}
+      next=${log && config ? t("Choose another file") : log ? t("Add a proxy configuration") : t("Add a log")} />
+    ${wrong && !atField && html`<p class="note error" role="alert">${wrong.message}</p>`}
     <${Busy} task=${task} />
-    ${open && !task && html`<${Question} wrong=${wrong} answer=${(mapping) => preview(file, mapping)} />`}
-    ${look && html`<div class="import-grid">
-      <${MappingForm} key=${file.name} look=${look} file=${file} titles=${data.format_titles} wrong=${wrong} busy=${Boolean(task)} preview=${(mapping, servers) => preview(file, mapping, servers)} keep=${keep} />
-      <div class="stack" aria-live="polite">
-        <${Reading} reading=${look.reading} warned />
-        <${Doubts} warnings=${look.warnings.filter((sentence) => sentence !== look.reading?.work)} refused=${look.refused} refused_total=${look.refused_total} />
-        <${RecordingFacts} look=${look} rows=${look.rows} />
-        <${FirstRows} look=${look} />
-      </div>
-    </div>`}
+    ${config && html`<${Guard} key="config" View=${ProxyPanel} title=${t("Proxy configuration")} given=${{
+      config, busy, scenarios: data.scenarios, change: (part) => reading(config.file, (tools) => state.readConfig({ ...config, ...part }, tools)),
+      create: log ? null : () => guarded(t("Importing {name}", { name: config.file.name }), (tools) => state.importConfig(tools)) }} />`}
+    ${log && html`<${Guard} key="log" View=${LogPanel} title=${t("Import settings")} given=${{
+      log, config, wrong, busy, titles: data.format_titles, strategies: data.strategies,
+      preview: (settings) => reading(log.file, (tools) => state.readLog(settings, tools)),
+      keep: (settings, name) => guarded(t("Importing {name}", { name }), (tools) => state.importLog(settings, name, tools)) }} />`}
   </div>`;
 }
 
-function Drop({ choose, file, may, most, small }) {
+function Drop({ choose, files, next, busy, may, most }) {
   const { over, zone, pick } = useDrop(choose);
   if (!may) return html`<p class="note">${t("Sign in to import a log.")} <a href="/accounts/login/?next=/recordings/">${t("Sign in")}</a></p>`;
+  const small = files.length > 0;
   return html`<div class="drop ${over ? "over" : ""} ${small ? "compact" : ""}" ...${zone}>
     ${!small && html`<svg viewBox="0 0 40 40" aria-hidden="true" fill="none" stroke="currentColor" stroke-width="1.6" stroke-linecap="round" stroke-linejoin="round"><path d="M20 26V8M13 14l7-7 7 7M6 24v6a3 3 0 0 0 3 3h22a3 3 0 0 0 3-3v-6" /></svg>`}
-    <div>${file ? html`<strong>${file.name}</strong> <span class="quiet-text small">${sized(file.size)}</span>` : html`<strong>${t("Drop a log here")}</strong>`}</div>
-    <label class="button ${file ? "" : "primary"}">${file ? t("Choose another file") : t("Choose a file")}
-      <input class="visually-hidden" type="file" id="file" accept=".csv,.tsv,.txt,.log,.json,.jsonl,.ndjson,.jtl,.xml,.yml,.yaml,.gz" onChange=${pick} /></label>
-    ${!small && html`<p class="quiet-text small">${t("Logs from a web server, proxy, load balancer or load test, or CSV or JSON Lines files; plain text or .gz, up to {size}. The file is parsed on this server. Only request timestamps, durations, status codes and paths are stored, never IP addresses.", { size: sized(most) })}</p>
+    ${small ? html`<ul class="drop-files">${files.map(({ file, kind, remove }) => html`<li key=${kind}>
+        <span class="tag plain">${kind}</span> <strong>${file.name}</strong> <span class="quiet-text small">${sized(file.size)}</span>
+        <button type="button" class="link-button small" disabled=${busy} aria-label=${t("Remove {name}", { name: file.name })} onClick=${remove}>${t("Remove")}</button></li>`)}</ul>`
+      : html`<strong>${t("Drop a log, a proxy configuration or both here")}</strong>`}
+    <label class="button ${small ? "" : "primary"}">${small ? next : t("Choose a file")}
+      <input class="visually-hidden" type="file" id="file" multiple disabled=${busy} onChange=${pick} /></label>
+    ${!small && html`<p class="quiet-text small">${t("Logs from a web server, proxy, load balancer or load test, or CSV or JSON Lines files; plain text or .gz, up to {size}. The file is parsed on this server. Only request timestamps, durations, status codes and paths are stored, and a hash of client addresses only for a strategy that hashes them.", { size: sized(most) })}</p>
+    <p class="quiet-text small">${t("nginx.conf, the output of nginx -T, haproxy.cfg or Envoy YAML sets the strategy, weights, health checks, retries and limits. Only these options are stored, never the file.")}</p>
     <p class="quiet-text small">${t("Compose files and JSON traces from Jaeger, Zipkin or OpenTelemetry are converted into a diagram that you can run and edit.")}</p>`}
   </div>`;
-}
-
-function FirstRows({ look }) {
-  return html`<section class="panel"><h2>${t("First rows")}</h2>
-    <div class="table-wrap" tabindex="0" role="region" aria-label=${t("First rows")}><table class="table first-rows">
-      <thead><tr>${look.columns.map((column) => html`<th scope="col">${column.name}${mark(column.name, look.mapping)}</th>`)}</tr></thead>
-      <tbody>${look.first_rows.map((row) => html`<tr>${row.map((cell) => html`<td class="mono">${cell}</td>`)}</tr>`)}</tbody>
-    </table></div></section>`;
-}
-
-function mark(name, mapping) {
-  const roles = [["time", t("time")], ["duration", t("duration")], ["upstream", t("upstream time")], ["demand", t("service time")], ["path", t("path")], ["status", t("status")], ["key", t("key")]];
-  return roles.filter(([role]) => mapping[role]?.split(/ [+-] /).includes(name)).map(([role, title]) => html` <span key=${role} class="tag plain ok">${title}</span>`);
 }
 
 function List({ recordings }) {

@@ -9,6 +9,10 @@ import { Histogram } from "./histogram.js";
 import { DASHES } from "./plot.js";
 import { isGoing, stopped } from "../stage/run_progress.js";
 import { concluded } from "../stage/status_line.js";
+import { Warnings } from "../recordings/reading_note.js";
+import { Predictions, byLanes } from "./prediction.js";
+import { ProxyChanges } from "./proxy_changes.js";
+import { isServed } from "./service.js";
 import { differences, tableCsv } from "./differences.js";
 
 /** lanes: [{run, colour, title}]; cursor: signal of the playback time (ns); kernel: see stage/adapters.js. */
@@ -20,6 +24,7 @@ export function Comparison({ lanes, cursor, kernel, system }) {
   const drawn = lanes.map(({ run, title, colour }) => ({ title, colour, histogram: kernel.histogram(run.summary) }));
   return html`<div class="comparison">
     <p class="comparison-verdict" role="status">${unbroken(sentence) || t("The summary appears when all runs have finished.")}</p>
+    <${Warnings} warnings=${byLanes(told.filter(({ summary }) => summary).map(({ title, summary }) => [title, summary.warnings ?? []]))} />
     <div class="table-wrap" tabindex="0" role="region" aria-label=${t("Differences between the lanes")}>
       <table class="table comparison-table">
         <caption class="visually-hidden">${t("Differences between the lanes; percentages are relative to the first lane.")}</caption>
@@ -31,12 +36,23 @@ export function Comparison({ lanes, cursor, kernel, system }) {
       </table>
     </div>
     <p class="comparison-note">${kernel.note()}</p>
+    <${Predictions} lanes=${lanes} />
     ${drawn.some((lane) => lane.histogram) && html`<${Histogram} lanes=${drawn} />`}
+    ${told.every(({ summary }) => summary?.changes) && html`<${ProxyChanges} choices=${ranked(told)} />`}
     <div class="results-files">
       <button type="button" class="button small" onClick=${() => download(measures, told)} disabled=${!sentence}>${t("Table (CSV)")}</button>
       ${lanes[0].run.comparison && html`<${Copy} text=${() => linkTo(lanes[0].run.comparison, cursor)} label=${t("Copy the link to this comparison")} />`}
     </div>
   </div>`;
+}
+
+/** The lanes' changes to the proxy configuration, best lane first, as in runs/advice/changes.py. */
+function ranked(lanes) {
+  const choices = lanes.map(({ title, summary }) => {
+    const [served, { p99 }] = [Boolean(isServed(summary)), summary.latency_ms];
+    return { title, served, p99, suitable: served && p99 !== null && summary.objective?.met !== false, ...summary.changes };
+  });
+  return choices.sort((a, b) => b.suitable - a.suitable || b.served - a.served || a.p99 - b.p99);
 }
 
 /** Numbers keep their unit on their line. */

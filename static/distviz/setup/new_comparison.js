@@ -3,7 +3,7 @@
 import { html, render } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { ask } from "../lib/rest.js";
-import { changes, choiceTitle, chosen, complete, problems, said, same, union, unwrap } from "../lib/schema.js";
+import { changes, choiceTitle, chosen, complete, effective, problems, said, same, union, unwrap } from "../lib/schema.js";
 import { useAttempt } from "../controls/submit.js";
 import { Busy } from "../controls/progress_button.js";
 import { Field } from "../controls/fields.js";
@@ -107,7 +107,8 @@ function asked({ lanes, ...document }, { system, scenario, document: saved }) {
     ...(scenario && same(rest, known) ? { scenario: scenario.key } : { document: rest }),
     lanes: lanes.map((lane, index) => ({
       title: (lane.own && lane.title) || titleOf(lane, system, t("Lane {number}", { number: index + 1 })),
-      config: Object.fromEntries(lane.differs.flatMap((key) => withDrawn(key, system, lane, document.config)).map((key) => [key, lane.config[key]])),
+      config: Object.fromEntries(lane.differs.flatMap((key) => withDrawn(key, system, lane, document.config))
+        .map((key) => [key, effective(system.schema.properties[key], system.schema, lane.config[key])])),
     })),
   };
 }

@@ -1,15 +1,17 @@
 // Options under a name, such as a product's defaults: one choice lays them over the set-up.
 
 import { html } from "../lib/html.js";
-import { complete, laid, same } from "../lib/schema.js";
+import { complete, laid, same, unwrap } from "../lib/schema.js";
 import { t } from "../lib/text.js";
 import { idOf } from "../controls/fields.js";
 
 /** A choice among `presets` of `system`; the one that `form` agrees with is chosen. */
 export function PresetChoice({ form, system, presets }) {
   const config = form.get("config");
-  const over = (preset) => complete(system.schema, system.schema, laid(config, preset.config));
-  const current = presets.find((preset) => same(over(preset), config));
+  const { schema } = system;
+  const cleared = presets.reduce((rest, preset) => withoutOptional(rest, preset.config, schema, schema), config);
+  const over = (preset) => complete(schema, schema, laid(cleared, preset.config));
+  const current = presets.find((preset) => same(over(preset), complete(schema, schema, config)));
   const pick = (event) => {
     const preset = presets.find(({ key }) => key === event.target.value);
     if (preset) form.set("config", over(preset));
@@ -21,7 +23,26 @@ export function PresetChoice({ form, system, presets }) {
       ${presets.map(({ key, title }) => html`<option key=${key} value=${key} selected=${current?.key === key}>${title}</option>`)}
     </select>
     <p class="field-help" id="preset-about">${current?.about ?? t("A preset applies a product's defaults to many of the options below. The system's model description gives the source of each value.")}</p>
+    <${Validation} preset=${current} url=${system.url} />
   </div></div></section>`;
+}
+
+/** `value` without the `only_set` options that `covered` names or whose group it lists in full: presets omit those at their defaults. */
+function withoutOptional(value, covered, raw, root) {
+  const { properties } = unwrap(raw, root).node;
+  if (!properties || !value || !covered) return value;
+  const inFull = raw !== root && Object.entries(properties).every(([key, child]) => child.only_set || key in covered);
+  const kept = Object.entries(value).filter(([key]) => !(properties[key]?.only_set && (inFull || key in covered)));
+  return Object.fromEntries(kept.map(([key, inner]) => [key, withoutOptional(inner, covered[key], properties[key], root)]));
+}
+
+/** The measured error of a preset against the real product, or that it was never measured. */
+function Validation({ preset, url }) {
+  if (!preset?.validation) return null;
+  const { validated, sentence } = preset.validation;
+  return html`<p class="field-help preset-validation">
+    <span class="tag ${validated ? "ok" : "unknown"}">${validated ? t("validated") : t("not validated")}</span> ${sentence}
+    ${validated && url && html` <a href="${url}#validation">${t("Measured error")}</a>`}</p>`;
 }
 
 /** The same for one part of a drawing: `node`, its schema, has the presets. `at`: its path. */
@@ -42,5 +63,6 @@ export function PartPreset({ form, node, at }) {
       ${node.presets.map(({ key, title }) => html`<option key=${key} value=${key} selected=${current?.key === key}>${title}</option>`)}
     </select>
     <p class="field-help" id="${id}-about">${current?.about ?? t("A preset applies a provider's limits to many of the options below.")}</p>
+    <${Validation} preset=${current} />
   </div></div>`;
 }

@@ -15,6 +15,7 @@ import { formOf } from "./adapters.js";
 import { OwnScenario } from "./scenario_settings.js";
 import { SaveDialog } from "./save_dialog.js";
 import { ScenarioFields } from "./scenario_fields.js";
+import { SetupWarnings } from "./setup_warnings.js";
 import { drawSketches } from "../gallery/thumbnail.js";
 
 const DRAFT = "distviz-draft"; // the set-up on its way to the comparison page
@@ -67,6 +68,7 @@ function Setup({ data, form }) {
   };
   return html`<form class="setup-sheet" noValidate onSubmit=${submit}>
     <${ScenarioFields} form=${form} system=${system} scenario=${data.scenario} />
+    ${system.kernel === "traffic" && html`<${SetupWarnings} form=${form} initial=${data.scenario.warnings} url=${data.urls.check} />`}
     <div class="setup-bar">
       ${tools.refusal && html`<p class="note error" role="alert">${tools.refusal}</p>`}
       <${Busy} task=${tools.task} />

@@ -3,6 +3,7 @@
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { complete, same } from "../lib/schema.js";
+import { ProxyNote } from "../recordings/directive_report.js";
 import { ReadingNote } from "../recordings/reading_note.js";
 import { Field } from "../controls/fields.js";
 import { ActionsEditor } from "./actions_editor.js";
@@ -18,6 +19,7 @@ export function ScenarioFields({ form, system, scenario }) {
       ${Object.entries(FRAME).map(([key, node]) => html`<${Field} key=${key} form=${form} node=${node} path=${key} value=${form.get(key)} />`)}
     </div>${system.objective && html`<${ObjectiveFields} form=${form} />`}</section>
     <${ReadingNote} reading=${scenario.recording} />
+    <${ProxyNote} report=${scenario.proxy} />
     ${setupPresets(system).length > 0 && html`<${PresetChoice} form=${form} system=${system} presets=${setupPresets(system)} />`}
     ${formOf(system).sections(system.schema, form.baseAt("config")).map((section) => html`<${Section} key=${section.title} form=${form} system=${system} ...${section} />`)}
     <${ActionsEditor} form=${form} ...${formOf(system).schedule(system, form.get("config"), scenario.nodes)} />`;
@@ -39,6 +41,5 @@ function Section({ form, system, title, keys, about = "", used = false }) {
 
 /** The default value of an option. */
 function defaultOf(schema, key) {
-  const value = complete(schema.properties[key], schema, undefined);
-  return schema.properties[key].only_set && !value ? undefined : value; // documents omit such an option
+  return schema.properties[key].only_set ? undefined : complete(schema.properties[key], schema, undefined); // documents omit the former
 }

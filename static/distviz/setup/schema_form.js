@@ -10,6 +10,8 @@ import { icon } from "../lib/icons.js";
 import { RateCurve } from "./rate_curve.js";
 import { systemPart } from "../lib/kernel.js";
 
+const MAX_COLUMNS = 8;
+
 /** All options of an object: runs of simple ones side by side, groups and choices as sections of their own. */
 export function Options({ form, node, path, only }) {
   const entries = Object.entries(node.properties ?? {}).filter(([key, child]) => !("const" in child) && (!only || only.includes(key)));
@@ -26,8 +28,13 @@ function isGroup(node) {
   return Boolean(node.oneOf || node.properties || (node.type === "array" && !node.items?.enum));
 }
 
+/** The value of an option, or its default if the document omits it. */
+function orDefault(value, node) {
+  return value === undefined && "default" in node ? node.default : value;
+}
+
 function Simple({ form, node, path, nullable }) {
-  const value = form.get(path);
+  const value = orDefault(form.get(path), node);
   if (path === "config.faulty" && node.enum) return html`<${BugChoice} form=${form} node=${node} path=${path} value=${value} />`;
   if (node.type === "array") return html`<${SomeOf} form=${form} node=${node} path=${path} value=${value} />`;
   if (path.endsWith(".recording")) return html`<${RecordingChoice} form=${form} node=${node} path=${path} value=${value} />`;
@@ -95,8 +102,10 @@ function Rows({ form, node, path }) {
   const item = unwrap(node.items, form.root).node;
   const columns = Object.entries(item.properties ?? {}).map(([key, raw]) => ({ key, ...unwrap(raw, form.root) }))
     .filter(({ node: { input } }) => input !== "endpoint" || endpointsOf(form).length > 0 || rows.some((row) => row.endpoint));
-  const simple = columns.filter((column) => !isGroup(column.node));
-  const more = columns.filter((column) => isGroup(column.node));
+  const simple = columns.filter((column) => !isGroup(column.node)).filter(fitsInRow);
+  const more = columns.filter((column) => !simple.includes(column));
+  const rare = more.filter((column) => !isGroup(column.node));
+  const titles = [...more.filter((column) => isGroup(column.node)), ...rare].map((column) => column.node.title).join(t(", "));
   const id = idOf(path);
   const says = words(path, node);
   const add = () => {
@@ -115,16 +124,22 @@ function Rows({ form, node, path }) {
       ${rows.map((row, index) => html`<div role="group" class="row" aria-label=${says.row(index)} key=${index}>
         <div class="row-fields" style=${style}>
         ${simple.map((column) => html`<div class="cell"><span class="cell-label" aria-hidden="true">${column.node.title}</span><${Field} form=${form} node=${column.node} nullable=${column.nullable} bare
-          label=${says.cell(column.node.title, index)} path="${path}.${index}.${column.key}" value=${row[column.key]}>
+          label=${says.cell(column.node.title, index)} path="${path}.${index}.${column.key}" value=${orDefault(row[column.key], column.node)}>
           ${ofClass(form, column, `${path}.${index}.${column.key}`, row)}</${Field}></div>`)}
         <button type="button" class="button quiet icon" disabled=${rows.length <= (node.minItems ?? 0)} onClick=${() => remove(index)}
           aria-label=${says.remove(index)}>${icon("close")}</button>
         </div>
-        ${more.length > 0 && html`<details class="row-more"><summary>${more.map((column) => column.node.title).join(t(", "))}</summary>
+        ${more.length > 0 && html`<details class="row-more" open=${rare.some(({ key }) => form.baseAt(`${path}.${index}.${key}`) !== undefined) || undefined}>
+          <summary>${titles}</summary>
           <div class="row-groups"><${Options} form=${form} node=${item} path="${path}.${index}" only=${more.map((column) => column.key)} /></div></details>`}
       </div>`)}
     </div>
   </div>`;
+}
+
+/** A wide row keeps its ordinary columns and the first optional one. The other optional ones are folded away below it. */
+function fitsInRow(column, _index, columns) {
+  return columns.length <= MAX_COLUMNS || !column.node.only_set || column === columns.find(({ node }) => node.only_set);
 }
 
 /** What the parts of a list are called: servers come in groups, everything else by the list's own title. */

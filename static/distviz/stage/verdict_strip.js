@@ -2,7 +2,7 @@
 
 import { computed, html, useMemo } from "../lib/html.js";
 import { sentences } from "../lib/status.js";
-import { t } from "../lib/text.js";
+import { t, tn } from "../lib/text.js";
 import { barred } from "./actions.js";
 import { openMenu } from "./commands.js";
 import { concluded, statusAt } from "./status_line.js";
@@ -16,8 +16,11 @@ export function VerdictStrip({ desk, acting }) {
     return now_ns.value === null ? null : statusOrConclusion(desk, lanes, now_ns.value);
   }), []).value;
   const next = current && !current.loading && nextStep(desk, acting, current);
+  const warnings = new Set(desk.lanes.value.flatMap(({ run }) => run.summary?.warnings ?? [])).size;
   return html`<div class=${`verdict-strip ${current?.tone ?? ""}`} role="group" aria-label=${t("Current status")}>
     <p title=${current && sentences(current.words, current.more)}>${current?.words}${current?.more && html` <span>${current.more}</span>`}</p>
+    ${warnings > 0 && desk.tab.value !== "results" && html`<button type="button" class="tag unknown"
+      onClick=${() => (desk.tab.value = "results")}>${tn("{count} warning", "{count} warnings", warnings, { count: warnings })}</button>`}
     ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
   </div>`;
 }

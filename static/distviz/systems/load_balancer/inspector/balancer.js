@@ -54,7 +54,7 @@ function before(views) {
     [t("servers in rotation"), ({ balancer, servers }) => t("{count} of {all}", { count: number(balancer.may_choose), all: number(servers) })],
     [t("requests running or queued for a core"), (view) => connected(view, number(view.balancer.inside))],
     [t("busy cores"), ({ balancer }) => (balancer.cores ? t("{busy} of {cores}", { busy: number(balancer.busy_cores), cores: number(balancer.cores) }) : null)],
-    [t("requests queued for an upstream connection"), ({ balancer }) => (balancer.pending === undefined ? null : number(balancer.pending))],
+    [t("requests queued in the balancer"), ({ balancer }) => (balancer.pending === undefined ? null : number(balancer.pending))],
     [t("connection table entries"), (view) => connected(view, number(view.balancer.entries))],
     [t("total connections opened"), (view) => connected(view, number(view.balancer.made))],
     [t("total requests dropped"), (view) => connected(view, number(view.balancer.dropped))],

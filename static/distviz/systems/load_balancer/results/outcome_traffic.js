@@ -5,13 +5,15 @@ import { html } from "../../../lib/html.js";
 import { FAILED, OUTAGE } from "../../../lib/status.js";
 import { t } from "../../../lib/text.js";
 import { ClassTable, ClosedBalance } from "./request_classes.js";
-import { ReadingNote } from "../../../recordings/reading_note.js";
+import { ReadingNote, Warnings } from "../../../recordings/reading_note.js";
 import { worstOf, worstWords } from "../../../stage/status_line.js";
 import { Digest } from "../../../results/digest.js";
 import { Figure, time } from "../../../results/figures.js";
 import { Histogram } from "../../../results/histogram.js";
 import { failures } from "./measures_traffic.js";
 import { Objective } from "../../../results/objective.js";
+import { Predictions } from "../../../results/prediction.js";
+import { ProxyChanges } from "../../../results/proxy_changes.js";
 import { ServerTable } from "./server_table.js";
 import { Service, isServed } from "../../../results/service.js";
 
@@ -28,12 +30,15 @@ export function Outcome({ lane, alone }) {
   const { run } = lane;
   const { summary } = run;
   return html`<${Service} summary=${summary} />
+    ${alone && html`<${Warnings} warnings=${summary.warnings} />`}
     ${summary.objective && html`<${Objective} run=${run} objective=${summary.objective} />`}
     <${ReadingNote} reading=${summary.recording} />
     <${Numbers} summary=${summary} />
+    ${alone && html`<${Predictions} lanes=${[lane]} />`}
     ${alone && summary.stable && html`<${Histogram} lanes=${[{ title: lane.title, colour: lane.colour, histogram: summary.histogram }]} />`}
     <${ClassTable} summary=${summary} />
     <${ServerTable} servers=${summary.servers} />
+    ${alone && summary.changes?.edits.length > 0 && html`<${ProxyChanges} choices=${[summary.changes]} />`}
     <${Proof} run=${run} summary=${summary} />`;
 }
 

@@ -1,0 +1,75 @@
+// The files on the import page, a log and a proxy configuration, and the server's previews of them. The files stay in the browser.
+
+import { signal } from "../lib/html.js";
+import { upload } from "../lib/rest.js";
+
+const PROXY_CONFIG = "proxy_config";
+
+/** Each async method takes the `tools` of a task (controls/progress_button.js) and throws the server's Refusal. */
+export class ImportState {
+  /** {file, look: its preview or null, settings: {mapping, servers, workers, strategy}} */
+  log = signal(null);
+  /** {file, scenario: the key of the scenario that supplies the traffic or "", upstreams, upstream, report, current} */
+  config = signal(null);
+
+  constructor(urls) {
+    this.urls = urls;
+  }
+
+  /** Adds a file of any kind. Resolves to the URL of the new scenario if it describes an architecture. */
+  async add(file, tools) {
+    let found;
+    try {
+      found = await upload(this.urls.preview, this.#logForm(file, {}), tools);
+    } catch (error) {
+      if (error.field?.startsWith("mapping")) this.log.value = { file, look: null, settings: {} }; // the user is asked about it
+      throw error;
+    }
+    if (found.format === PROXY_CONFIG) await this.readConfig({ file, scenario: this.config.peek()?.scenario ?? "" }, tools);
+    else if (found.send_to) return (await upload(found.send_to, formData({ file }), tools)).url;
+    else {
+      this.log.value = { file, look: found, settings: {} };
+      if (this.config.peek()?.scenario) await this.readConfig({ ...this.config.peek(), scenario: "" }, tools);
+    }
+    return null;
+  }
+
+  async readLog(settings, tools) {
+    const { file } = this.log.peek();
+    this.log.value = { file, settings, look: await upload(this.urls.preview, this.#logForm(file, settings), tools) };
+  }
+
+  /** Previews a configuration, or removes it if null. The log is then fitted again, with the new configuration's hash key. */
+  async readConfig(wanted, tools) {
+    const { file, upstream, scenario } = wanted ?? {};
+    const found = wanted && await upload(`${this.urls.recordings}proxy-config/preview/`, formData({ upstream, scenario, file }), tools);
+    this.config.value = wanted && { file, scenario, ...found };
+    if (!this.log.peek()?.look || (wanted && !found.report)) return;
+    const { mapping: { hash, ...mapping } = {}, servers, workers } = this.log.peek().settings;
+    await this.readLog({ servers, workers, mapping: mapping.format ? mapping : undefined }, tools);
+  }
+
+  /** Resolves to the URL of what was created: the recording, or the scenario if there is a configuration. */
+  async importLog(settings, name, tools) {
+    const made = await upload(this.urls.recordings, this.#logForm(this.log.peek().file, { ...settings, name }), tools);
+    return this.config.peek() ? made.scenario_url : made.url;
+  }
+
+  /** Resolves to the URL of the scenario. */
+  async importConfig(tools) {
+    const { file, upstream, scenario } = this.config.peek();
+    return (await upload(`${this.urls.recordings}proxy-config/`, formData({ upstream, scenario, file }), tools)).url;
+  }
+
+  #logForm(file, { mapping, ...fields }) {
+    const config = this.config.peek();
+    const proxy = config?.report && { upstream: config.upstream, proxy_config: config.file };
+    return formData({ mapping: mapping && JSON.stringify(mapping), ...fields, ...proxy, file });
+  }
+}
+
+function formData(fields) {
+  const data = new FormData();
+  for (const [name, value] of Object.entries(fields)) if (value) data.append(name, value);
+  return data;
+}

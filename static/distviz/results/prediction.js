@@ -1,0 +1,39 @@
+// Predictions from a fitted log: each figure with an interval that includes the uncertainty of the fit, and whether it can be trusted.
+
+import { number, span } from "../lib/format.js";
+import { html } from "../lib/html.js";
+import { t } from "../lib/text.js";
+
+const time = (ms) => span(ms * 1e6);
+const FIGURES = [
+  ["p50_ms", () => "p50", time], ["p99_ms", () => "p99", time], ["mean_ms", () => t("mean"), time], ["failed", () => t("failed"), number]];
+
+/** lanes: [{run, title}]. Renders nothing unless a summary has a `prediction`. */
+export function Predictions({ lanes }) {
+  const rows = lanes.flatMap(({ run, title }) => (run.summary?.prediction ? [{ id: run.id, title, ...run.summary.prediction }] : []));
+  if (rows.length === 0) return null;
+  const notes = byLanes(rows.map((row) => [row.title, [row.sentence, ...row.notes]]));
+  return html`<section class="panel prediction" aria-label=${t("Prediction for the real system")}>
+    <h2>${t("Prediction for the real system")}</h2>
+    <p class="field-help">${t("Estimated from several replays of the log. The intervals include the uncertainty of the fit.")}</p>
+    ${rows.map((row) => html`<div class="prediction-lane" key=${row.id}>
+      <p>${lanes.length > 1 && html`<b>${row.title}</b> `}
+        <span class="tag ${row.trusted ? "ok" : "unknown"}">${row.trusted ? t("can be trusted") : t("rough estimate only")}</span></p>
+      <dl>${FIGURES.map(([key, name, say]) => row[key] && html`<div key=${key}><dt>${name()}</dt><dd>${written(row[key].value, say)}</dd>
+        <dd class="interval">${t("{least} to {most}", { least: written(row[key].low, say), most: written(row[key].high, say) })}</dd></div>`)}</dl>
+    </div>`)}
+    <ul class="prediction-notes">${notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>
+  </section>`;
+}
+
+function written(value, say) {
+  return value === null ? t("unbounded") : say(value);
+}
+
+/** The distinct sentences of [[lane title, sentences]]. One that applies to only some lanes names them. */
+export function byLanes(lanes) {
+  return [...new Set(lanes.flatMap(([, sentences]) => sentences))].map((warning) => {
+    const titles = lanes.filter(([, sentences]) => sentences.includes(warning)).map(([title]) => title);
+    return titles.length === lanes.length ? warning : t("{lanes}: {warning}", { lanes: titles.join(t(", ")), warning });
+  });
+}

@@ -1,0 +1,46 @@
+// The lines to change in the user's proxy configuration to get one of the simulated configurations.
+
+import { Copy } from "../controls/copy_button.js";
+import { html, useState } from "../lib/html.js";
+import { t } from "../lib/text.js";
+
+const PRODUCTS = { nginx: "NGINX", haproxy: "HAProxy", envoy: "Envoy" };
+
+/** `choices`: [{title, suitable, product, edits, notes, exact, text}], best first; see runs/advice/changes.py. */
+export function ProxyChanges({ choices }) {
+  const [index, setIndex] = useState(0);
+  const choice = choices[Math.min(index, choices.length - 1)];
+  const added = choice.edits.flatMap(({ add }) => linesOf(add));
+  const title = t("Lines to change in your {product} configuration", { product: PRODUCTS[choice.product] ?? choice.product });
+  return html`<section class="panel proxy-changes" aria-label=${title}>
+    <h2>${title}</h2>
+    ${choices.length > 1 && html`<div class="results-lanes" role="group" aria-label=${t("Target configuration")}>
+      ${choices.map((each, at) => html`<button type="button" class="button small" key=${at} aria-pressed=${each === choice}
+        onClick=${() => setIndex(at)}>${t("Use: {choice}", { choice: each.title })}</button>`)}</div>`}
+    ${choices.length === 1 && choice.title && html`<p>${choice.title}</p>`}
+    ${choices.length > 1 && html`<p class="field-help">${t("Sorted by result, best first. Differences may be within random variation.")}</p>`}
+    ${choice.suitable === false && html`<p class="note warning">${t("This configuration did not sustain the load or missed the SLO.")}</p>`}
+    ${choice.edits.length > 0 && html`<${Diff} edits=${choice.edits} />`}
+    ${choice.edits.length === 0 && choice.exact && html`<p class="note success">${t("Nothing to change: this is your current configuration.")}</p>`}
+    ${choice.notes.length > 0 && html`<ul class="notes">
+      ${choice.notes.map((note) => html`<li key=${note} class="note ${choice.exact ? "" : "warning"}">${note}</li>`)}</ul>`}
+    ${choice.edits.length > 0 && html`<div class="results-files" key=${index}>
+      ${added.length > 0 && html`<${Copy} text=${() => `${added.join("\n")}\n`} label=${t("Copy the new lines")} />`}
+      <${Copy} text=${() => choice.text} label=${t("Copy as a diff")} /></div>`}
+  </section>`;
+}
+
+function Diff({ edits }) {
+  return html`<pre class="proxy-diff" tabindex="0" role="group" aria-label=${t("Changed lines")} translate="no">${edits.map((edit) => html`
+    <span class="place">${placeOf(edit)}</span>
+    ${linesOf(edit.remove).map((line) => html`<del>${line}</del>`)}
+    ${linesOf(edit.add).map((line) => html`<ins>${line}</ins>`)}`)}</pre>`;
+}
+
+function placeOf({ file, line, place }) {
+  return `# ${[[file, line].filter(Boolean).join(":"), place].filter(Boolean).join(", ")}`;
+}
+
+function linesOf(lines) {
+  return [lines ?? []].flat().filter(Boolean).flatMap((line) => line.split("\n"));
+}

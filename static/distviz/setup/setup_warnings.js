@@ -1,0 +1,31 @@
+// The server's warnings about the options in a form, such as settings that the chosen strategy ignores.
+
+import { html, useEffect, useRef, useState } from "../lib/html.js";
+import { ask } from "../lib/rest.js";
+import { Warnings } from "../recordings/reading_note.js";
+
+const DEBOUNCE_MS = 1000;
+
+/** `initial`: the warnings of the saved scenario. `url`: the endpoint that validates a document. */
+export function SetupWarnings({ form, initial, url }) {
+  const [warnings, setWarnings] = useState(initial);
+  const { config } = form.document.value;
+  const checked = useRef(form.base.peek().config);
+  useEffect(() => {
+    if (!url || config === checked.current || form.problems().length > 0) return undefined;
+    const request = new AbortController();
+    const timer = setTimeout(async () => {
+      checked.current = config;
+      try {
+        setWarnings((await ask("POST", url, { document: form.document.peek() }, { signal: request.signal })).warnings);
+      } catch (error) {
+        if (error.field === undefined && error.name !== "AbortError") throw error; // a validation error is reported on submission
+      }
+    }, DEBOUNCE_MS);
+    return () => {
+      clearTimeout(timer);
+      request.abort();
+    };
+  }, [config]);
+  return html`<${Warnings} warnings=${warnings} />`;
+}
