@@ -1,0 +1,165 @@
+"""The lines to change in the user's configuration to get other options. The result is read back, and any difference is reported."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from typing import Generic, TypedDict
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.comparison import behaviour, fates, flat, servers_of
+from simulator.importers.proxies.derivation import Derived, nested
+from simulator.importers.proxies.plan import Edit, Goal, Plan
+from simulator.importers.proxies.products import PRODUCTS, Product
+from simulator.importers.proxies.report import Text
+from simulator.importers.proxies.scenario import config_of
+from simulator.importers.proxies.selection import Original
+from simulator.importers.proxies.setup import ProxySetup
+from simulator.importers.proxies.source import place_of
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import ProductKey, ProxyOrigin
+from simulator.systems.load_balancer.config import Config
+
+NOTHING = N_("The configuration already has these settings: there is nothing to change.")
+_OPTIONS_LISTED = 8
+
+
+class EditJson(TypedDict, Generic[Text]):
+    """An edit. `remove` and `add` may be empty or have several lines."""
+
+    file: str
+    line: int | None
+    place: Text
+    remove: str
+    add: str
+
+
+class ChangesJson(TypedDict, Generic[Text]):
+    """The changes as JSON. `text` has the edits only, with comments in English."""
+
+    product: str
+    edits: list[EditJson[Text]]
+    notes: list[Text]
+    exact: bool
+    text: str
+
+
+@dataclass(frozen=True)
+class Changes:
+    """`exact`: the edited file gives the wanted options. Otherwise `notes` say what differs."""
+
+    product: ProductKey
+    edits: tuple[Edit, ...]
+    notes: tuple[Phrase, ...]
+    exact: bool
+
+    def document(self, render: Callable[[Phrase], Text]) -> ChangesJson[Text]:
+        """The changes with their sentences rendered."""
+        edits: list[EditJson[Text]] = [{"file": edit.file, "line": edit.line, "place": render(_place(edit)), "remove": edit.remove,
+                                        "add": edit.add} for edit in self.edits]
+        return {"product": self.product, "edits": edits, "notes": [render(note) for note in self.notes], "exact": self.exact,
+                "text": "\n".join(self._lines(str))}
+
+    def text(self, render: Callable[[Phrase], str] = str) -> str:
+        """The edits in the style of a diff, then the notes as comments."""
+        return "\n".join([*self._lines(render), *(f"# {render(note)}" for note in self.notes)])
+
+    def _lines(self, render: Callable[[Phrase], str]) -> list[str]:
+        return [line for edit in self.edits for line in (f"# {render(_place(edit))}", *(f"- {old}" for old in edit.remove.splitlines()),
+                                                         *(f"+ {new}" for new in edit.add.splitlines()))]
+
+
+def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], setup: ProxySetup | None = None) -> Changes | None:
+    """The edits that turn the scenario's configuration into `wanted`, a whole load balancer config. None if it has none.
+
+    With `setup`, the edits quote the user's lines. Without it, documentation addresses stand for the servers.
+    """
+    origin = document.proxy
+    if origin is None or document.system != "load_balancer":
+        return None
+    product, config = PRODUCTS[origin.product], config_of(wanted)
+    has_file = setup is not None and setup.product == origin.product and setup.selection.directives == origin.directives
+    plan = Plan(origin.directives, setup.selection.originals if setup and has_file else _examples(origin, product), product.key)
+    try:
+        today = config_of(origin.options)
+        groups = servers_of(today, product.max_weight)
+        goal = Goal(today, config, flat(groups), fates(groups, servers_of(config, product.max_weight)))
+        has_strategy = product.write(plan, goal)
+        edits = sorted(product.edits(plan), key=lambda edit: (edit.line is None, edit.file, edit.line))
+        differences = _differences(origin, plan, goal, has_strategy)
+    except Mistake:  # the field was edited by hand
+        return Changes(origin.product, (), (Phrase(N_("The scenario's record of the configuration is not valid. Read the file again.")),), False)
+    notes = [*differences, *plan.notes, *_reminders(plan, goal, has_file)]
+    return Changes(origin.product, tuple(edits), tuple(dict.fromkeys(notes if notes or edits else [Phrase(NOTHING)])), not differences)
+
+
+def _examples(origin: ProxyOrigin, product: Product) -> list[Original]:
+    originals, servers = [], 0
+    for directive in origin.directives:
+        originals.append(product.example(directive.words, servers)._replace(file=directive.file))
+        servers += product.key(directive.words) in ("server", "endpoint")
+    return originals
+
+
+def _place(edit: Edit) -> Phrase:
+    if edit.line is None:
+        return Phrase(N_("Add to the block that this directive belongs in; it is not in the file"))
+    place, anchor = place_of(edit.file, edit.line), " ".join((edit.after or edit.before).split())
+    if edit.before:
+        return Phrase(N_("{place}: add before “{text}”"), place=place, text=anchor)
+    if edit.after and edit.block == "lb_endpoints":
+        return Phrase(N_("{place}: add after this endpoint"), place=place)
+    if edit.after:
+        return Phrase(N_("{place}: add after “{text}”"), place=place, text=anchor)
+    return Phrase(N_("{place}, in {block}"), place=place, block=edit.block.rstrip(" {")) if edit.block else place
+
+
+def _config(derived: Derived, fallback: Config) -> Config:
+    """The options that directives give. Servers that are discovered at run time stay as they are."""
+    servers = list(dict.fromkeys(derived.servers))
+    groups = [{"count": 1, **server._asdict()} for server in servers] or [group.model_dump(mode="json") for group in fallback.servers]
+    configs = [config_of(nested(derived.options) | {"servers": groups[start:start + 100]}) for start in range(0, len(groups), 100)]
+    checked = dict(zip(servers, (group for config in configs for group in config.servers), strict=False))
+    return configs[0].model_copy(update={"servers": [checked[server] for server in derived.servers] or fallback.servers})
+
+
+def _differences(origin: ProxyOrigin, plan: Plan, goal: Goal, has_strategy: bool) -> list[Phrase]:
+    """Where the edited directives do not give the wanted options. Only what the user or the edits changed is compared."""
+    product, clients = PRODUCTS[origin.product], goal.wanted.sources.population
+    sticks = goal.wanted.strategy.name == "sticky_cookie"
+    result = product.derive(plan.directives(), clients or sticks)
+    before, after = (behaviour(_config(derived, goal.today)) for derived in (product.derive(origin.directives, clients), result))
+    today, wanted = behaviour(goal.today), behaviour(goal.wanted)
+    paths = [path for path in {**wanted, **after} if after.get(path) != wanted.get(path)
+             and (wanted.get(path) != today.get(path) or after.get(path) != before.get(path))]
+    notes = []
+    if "strategy" in paths:
+        paths.remove("strategy")
+        sentence = (N_("{product} has no strategy like {strategy}, so the strategy is not changed.") if not has_strategy else
+                    N_("{product} has no exact equivalent of {strategy} here. The lines give {directive}, which is simulated as {actual}."))
+        strategy = result.options["strategy"]
+        notes.append(Phrase(sentence, product=product.name, strategy=goal.wanted.strategy.name, directive=result.strategy,
+                            actual=str(strategy["name"]) if isinstance(strategy, dict) else ""))
+    if "servers.count" in paths:
+        paths = [path for path in paths if path == "servers.count" or not path.startswith("servers.")]
+    switched = {path.partition(".")[0] for path in paths if (path in wanted) != (path in after)}
+    names = list(dict.fromkeys(group if (group := path.partition(".")[0]) in switched else path for path in paths))
+    if names:
+        notes.append(Phrase(N_("With these lines, {product} still differs from the simulated setup in: {options}."), product=product.name,
+                            options=", ".join(names[:_OPTIONS_LISTED]) + (", …" if names[_OPTIONS_LISTED:] else "")))
+    return notes
+
+
+def _reminders(plan: Plan, goal: Goal, has_file: bool) -> list[Phrase]:
+    notes = []
+    changed = [step for step in plan.find("server", "endpoint") if step.is_changed]
+    if any(step.directive.words[0] == "server-template" for step in changed):
+        notes.append(Phrase(N_("A server template gets only as many servers as DNS returns.")))
+    if changed and not has_file:
+        notes.append(Phrase(N_("Addresses and server names are not stored, so 192.0.2.x stands for them. Use your own, and keep any other "
+                               "parameters that your lines have.")))
+    elif any(step.result[1:] for step in changed if step.directive.words[0] != "server-template"):
+        notes.append(Phrase(N_("Replace 192.0.2.x with the addresses of the new servers.")))
+    capacities = [{(group.speed, group.slots) for group in config.servers} for config in (goal.today, goal.wanted)]
+    if not capacities[1] <= capacities[0]:
+        notes.append(Phrase(N_("The speed and the workers of a server are not proxy settings: change them on the servers.")))
+    return notes

@@ -1,0 +1,75 @@
+"""Compares load balancer options by what they do, so that equivalent spellings are equal."""
+
+from fractions import Fraction
+from math import lcm
+
+from simulator.importers.proxies.derivation import Server
+from simulator.importers.proxies.scenario import BALANCER_SIDE
+from simulator.systems.load_balancer.config import Config
+
+_SWITCHES = {"health": "on", "outliers": "on", "queue": "on", "slow_start": "window_ms", "rate_limit": "rate_per_s", "hedging": "after_ms"}
+"""Groups of options that do nothing unless one of them is set."""
+
+
+def servers_of(config: Config, max_weight: int) -> list[list[Server]]:
+    """The servers of each group with their effective settings, and with whole weights in the same proportion."""
+    passive, limit = config.passive, getattr(config.strategy, "maxconn", None)
+    limit = limit if config.strategy.name == "first" and limit and limit < 1_000_000 else None
+    weights = _whole([group.weight or (1 if config.equal_weights else group.speed * group.slots) for group in config.servers], max_weight)
+    return [[Server(weight, group.backup, group.disabled, group.max_connections or limit,
+                    (passive.max_fails if group.max_fails is None else group.max_fails) if passive.on else 0,
+                    passive.fail_timeout_ms if group.fail_timeout_ms is None else group.fail_timeout_ms,
+                    group.unchecked and config.health.on)] * group.count for group, weight in zip(config.servers, weights, strict=True)]
+
+
+def fates(today: list[list[Server]], wanted: list[list[Server]]) -> list[list[Server]]:
+    """For each of today's servers, those that take its place. Groups are matched with groups if there are equally many."""
+    if len(today) != len(wanted):
+        today, wanted = [flat(today)], [flat(wanted)]
+    return [new[index:index + 1] if index < len(old) - 1 else new[index:] for old, new in zip(today, wanted, strict=True)
+            for index in range(len(old))]
+
+
+def flat(groups: list[list[Server]]) -> list[Server]:
+    """The servers of all groups."""
+    return [server for group in groups for server in group]
+
+
+def behaviour(config: Config) -> dict[str, object]:
+    """The balancer side by dotted path, without options that have no effect."""
+    servers = flat(servers_of(config, 10**9))
+    total = sum(server.weight for server in servers)
+    found: dict[str, object] = {f"servers.{name}": [getattr(server, name) for server in servers] for name in Server._fields}
+    found |= {"servers.weight": [round(server.weight / total, 5) for server in servers], "servers.count": len(servers),
+              "strategy": _strategy(config, len({server.weight for server in servers}) == 1), "timeout_ms": config.timeout_ms}
+    for name in BALANCER_SIDE:
+        value = getattr(config, name)
+        if name in ("strategy", "passive", "equal_weights", "recorded_sources"):
+            continue
+        if not hasattr(value, "model_dump"):
+            found[name] = value
+        elif name not in _SWITCHES or getattr(value, _SWITCHES[name]):
+            found |= {f"{name}.{option}": getattr(value, option) for option in type(value).model_fields}
+    found["retries.retry_on"] = sorted(config.retries.retry_on)
+    idle = ["balancers.placement"] * (config.balancers.count == 1) + ["detection_ms"] * config.health.on
+    idle += [path for path in found if path.startswith("retries.") and not config.retries.retries and path != "retries.try_timeout_ms"]
+    return {path: value for path, value in found.items() if path not in idle}
+
+
+def _strategy(config: Config, equal_weights: bool) -> dict[str, object]:
+    strategy = config.strategy.model_dump(exclude={"server_hashes"})
+    if strategy["name"] == "first":
+        return {"name": "first"}
+    if equal_weights and strategy["name"] == "round_robin":
+        return {"name": "smooth_weighted_round_robin"}
+    if equal_weights and strategy["name"] == "power_of_two" and strategy["choices"] == 1:
+        return {"name": "random"}
+    return strategy
+
+
+def _whole(weights: list[float], most: int) -> list[int]:
+    fractions = [Fraction(weight).limit_denominator(1000) for weight in weights]
+    factor = lcm(*(fraction.denominator for fraction in fractions))
+    if max(fractions) * factor <= most:
+        return [max(1, int(fraction * factor)) for fraction in fractions]
+    return [max(1, round(weight * most / max(weights))) for weight in weights]

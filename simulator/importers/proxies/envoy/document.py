@@ -1,0 +1,88 @@
+"""Loads Envoy's YAML or JSON as a tree that keeps line numbers, within the limits of the Compose loader."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+
+import yaml
+
+from simulator.engine.words import N_
+from simulator.importers.compose.loader import Loader
+from simulator.importers.proxies.source import syntax_error
+from simulator.scenarios.mistake import Mistake, Phrase
+
+MAX_CHARACTERS = 512 << 10
+
+
+@dataclass(slots=True)
+class Value:
+    """A scalar, mapping or list. Keys are in snake case, although protobuf's JSON also allows camel case."""
+
+    line: int = 1
+    text: str = ""
+    fields: "dict[str, Value]" = field(default_factory=dict)
+    items: "list[Value]" = field(default_factory=list)
+
+    def at(self, *path: str) -> "Value":
+        """The value at a path of keys; an empty one if there is none."""
+        value = self
+        for key in path:
+            value = value.fields.get(key) or Value(value.line)
+        return value
+
+    def listed(self) -> "list[Value]":
+        """The items of a repeated field. Envoy accepts a single mapping in place of a list."""
+        return self.items or ([self] if self.fields else [])
+
+    def walk(self) -> "Iterator[Value]":
+        """This mapping and all mappings below it, in the order of the file."""
+        pending = [self]
+        while pending:
+            value = pending.pop()
+            if value.fields:
+                yield value
+            pending += reversed([*value.fields.values(), *value.items])
+
+
+def is_json(text: str) -> bool:
+    """Whether the file is written as JSON."""
+    return text.lstrip().startswith(("{", "["))
+
+
+def load(text: str) -> Value:
+    """All documents of the file, as a list. Raises Mistake for invalid or oversized YAML."""
+    if len(text) > MAX_CHARACTERS:
+        raise Mistake("file", Phrase(N_("An Envoy configuration must be at most {size} kB."), size=MAX_CHARACTERS >> 10), status=413)
+    documents: list[Value] = []
+    try:
+        loader = Loader(text.replace("\t", " ") if is_json(text) else text)
+        while loader.check_node():
+            if node := loader.get_node():
+                documents.append(_value(loader, node, node.start_mark.line + 1))
+    except yaml.MarkedYAMLError as error:
+        line = error.problem_mark.line + 1 if error.problem_mark else 1
+        if "'\\t'" in str(error.problem):
+            sentence = N_("Line {line:,} is indented with a tab. YAML allows only spaces for indentation.")
+            raise Mistake("file", Phrase(sentence, line=line)) from None
+        if re.search(r"\{[{%]", "\n".join(text.split("\n")[max(0, line - 2):line])):
+            raise syntax_error("", line, N_("this is a template. Use the rendered configuration.")) from None
+        raise Mistake("file", Phrase(N_("Invalid YAML at line {line:,}."), line=line)) from None
+    except Mistake:
+        raise
+    except (yaml.YAMLError, ValueError, OverflowError):
+        raise Mistake("file", N_("The file contains a character or value that is not valid in YAML.")) from None
+    return Value(items=documents)
+
+
+def _value(loader: Loader, node: yaml.Node, line: int) -> Value:
+    if isinstance(node, yaml.MappingNode):
+        loader.flatten_mapping(node)
+        return Value(line, fields={_snake_case(key.value): _value(loader, inner, key.start_mark.line + 1) for key, inner in node.value
+                                   if not inner.tag.endswith(":null")})
+    if isinstance(node, yaml.SequenceNode):
+        return Value(line, items=[_value(loader, inner, inner.start_mark.line + 1) for inner in node.value])
+    return Value(line, node.value)
+
+
+def _snake_case(key: str) -> str:
+    return key if key.islower() else re.sub(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[a-z])(?=5xx)", "_", key).lower()

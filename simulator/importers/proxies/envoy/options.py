@@ -1,0 +1,267 @@
+"""Derives load balancer options from Envoy's fields. Defaults: the v3 API, config.cluster, config.core and config.route."""
+
+import re
+from collections.abc import Sequence
+
+from simulator.importers.proxies.derivation import (
+    DAY_MS,
+    MAX_COUNT,
+    MAX_RETRIES,
+    Derived,
+    Json,
+    Range,
+    Reader,
+    Server,
+    assignments,
+    counts,
+    either,
+    failures,
+)
+from simulator.importers.proxies.envoy import vocabulary
+from simulator.importers.proxies.redaction import UNREADABLE
+from simulator.scenarios.proxy_origin import Directive
+from simulator.systems.load_balancer.config.presets import NEVER_MS
+
+DEFAULT_LIMIT = 1024
+THRESHOLDS = "circuit_breakers.thresholds"
+STRATEGIES = {"ROUND_ROBIN": "smooth_weighted_round_robin", "LEAST_REQUEST": "least_request", "RANDOM": "random", "RING_HASH": "ring_hash",
+              "MAGLEV": "maglev", "CLIENT_SIDE_WEIGHTED_ROUND_ROBIN": "client_side_weighted_round_robin"}
+_EVERYTHING = ("timeout", "crashed", "refused", "rejected")
+MEANINGS = {"5xx": _EVERYTHING, "gateway-error": _EVERYTHING, "reset": ("timeout", "crashed", "refused"), "connect-failure": ("refused",),
+            "reset-before-request": ("refused",), "503": ("rejected",)}
+
+
+def milliseconds(word: str) -> float | None:
+    """A protobuf duration such as `0.25s`."""
+    return round(float(word[:-1]) * 1000, 6) if re.fullmatch(r"[0-9]{1,12}(?:\.[0-9]{1,9})?s", word) else None
+
+
+def _real(word: str) -> float | None:
+    return float(word) if re.fullmatch(r"[0-9]{1,12}(?:\.[0-9]{1,9})?", word) else None
+
+
+_TIMES, _POSITIVE_TIMES, _PERCENT = Range(milliseconds, 0, DAY_MS), Range(milliseconds, 1, DAY_MS), Range(_real, 0, 100)
+_SWITCH = Range({"true": 1.0, "false": 0.0}.get, 0, 1)
+
+PLAIN_FIELDS: dict[str, tuple[str, Range, float]] = {
+    "health.interval_ms": ("health_checks.interval", _POSITIVE_TIMES, 1), "health.timeout_ms": ("health_checks.timeout", _POSITIVE_TIMES, 1),
+    "health.rise": ("health_checks.healthy_threshold", counts(1, 1000), 1),
+    "health.fall": ("health_checks.unhealthy_threshold", counts(1, 1000), 1),
+    "health.down_interval_ms": ("health_checks.unhealthy_interval", _POSITIVE_TIMES, 1),
+    "health.fast_interval_ms": ("health_checks.unhealthy_edge_interval", _POSITIVE_TIMES, 1),
+    "outliers.consecutive": ("outlier_detection.consecutive_5xx", counts(1), 1),
+    "outliers.interval_ms": ("outlier_detection.interval", _POSITIVE_TIMES, 1),
+    "outliers.base_ejection_ms": ("outlier_detection.base_ejection_time", _POSITIVE_TIMES, 1),
+    "outliers.max_ejection_ms": ("outlier_detection.max_ejection_time", _POSITIVE_TIMES, 1),
+    "outliers.max_ejection_share": ("outlier_detection.max_ejection_percent", _PERCENT, 100),
+    "outliers.stdev_factor": ("outlier_detection.success_rate_stdev_factor", counts(0, 100_000), 1000),
+    "outliers.minimum_hosts": ("outlier_detection.success_rate_minimum_hosts", counts(1, 1000), 1),
+    "outliers.request_volume": ("outlier_detection.success_rate_request_volume", counts(1, 10**9), 1),
+    "outliers.check_unejects": ("outlier_detection.successful_active_health_check_uneject_host", _SWITCH, 1),
+    "outliers.always_one": ("outlier_detection.always_eject_one_host", _SWITCH, 1),
+    "panic_share": ("common_lb_config.healthy_panic_threshold.value", _PERCENT, 100),
+    "breakers.max_requests": (f"{THRESHOLDS}.max_requests", counts(0, 10**9), 1),
+    "breakers.max_retries": (f"{THRESHOLDS}.max_retries", counts(), 1),
+    "retries.budget": (f"{THRESHOLDS}.retry_budget.budget_percent.value", _PERCENT, 100),
+    "retries.concurrent_at_least": (f"{THRESHOLDS}.retry_budget.min_retry_concurrency", counts(), 1),
+    "retries.retries": ("retry_policy.num_retries", counts(0, MAX_RETRIES), 1),
+    "retries.try_timeout_ms": ("retry_policy.per_try_timeout", _TIMES, 1),
+    "retries.backoff_ms": ("retry_policy.retry_back_off.base_interval", Range(milliseconds, 1, 360_000), 1),
+    "retries.backoff_most_ms": ("retry_policy.retry_back_off.max_interval", Range(milliseconds, 1, 3_600_000), 1),
+    "timeout_ms": ("timeout", _TIMES, 1),
+}
+"""The options that correspond to one field each: its path, its range, and the field's value for an option of 1."""
+
+
+def derive(directives: Sequence[Directive], clients: int) -> Derived:
+    """The options, the servers and the report."""
+    reader = Reader(directives, vocabulary.key, clients)
+    for header in (*reader.all("cluster"), *reader.all("virtual_host")):
+        reader.skip(header)
+    for route in (*reader.all("route"), *reader.all("tcp_proxy")):
+        reader.note(route, "selects" if route.words[0] == "route" else "per_connection")
+    for entry in reader.all("http_filters"):
+        reason = entry.words[-1] if entry.words[-1] in ("rules", "cache", "minor") else "not_modelled"
+        reader.note(entry, reason, " ".join(entry.words[:2]))
+        reader.skip(entry)
+    _defaults(reader)
+    for option, (path, bounds, scale) in PLAIN_FIELDS.items():
+        if (value := reader.setting(path, bounds, option)) is not None:
+            is_off = not value and bounds is _TIMES
+            reader.set({option: None if is_off else bool(value) if bounds is _SWITCH else value / scale if scale > 1 else value})
+    _strategy(reader)
+    _servers(reader)
+    _health(reader)
+    _outliers(reader)
+    _retries(reader)
+    _connections(reader)
+    _rate_limit(reader)
+    return reader.finish(vocabulary.ignored)
+
+
+def _below(reader: Reader, path: str) -> list[Directive]:
+    return [directive for directive in reader.directives if f"{directive.words[0]}.".startswith(f"{path}.")]
+
+
+def _present(reader: Reader, path: str, option: str) -> bool:
+    """Whether a group of fields is in the file, be it empty."""
+    for directive in reader.all(path):
+        if directive.words[-1] == "{}":
+            reader.note(directive, "sets", option=option)
+    return bool(_below(reader, path))
+
+
+def _defaults(reader: Reader) -> None:
+    is_tcp = bool(reader.all("tcp_proxy"))
+    reader.set({"equal_weights": True, "detection_ms": NEVER_MS, "panic_share": 0.5, "breakers.max_requests": DEFAULT_LIMIT,
+                "breakers.max_retries": 3, "timeout_ms": None if is_tcp else 15_000})
+    if _present(reader, f"{THRESHOLDS}.retry_budget", "retries.budget"):
+        reader.set({"retries.budget": 0.2})
+    if _present(reader, "common_lb_config.healthy_panic_threshold", "panic_share"):
+        reader.set({"panic_share": 0})
+    else:
+        reader.assume("healthy_panic_threshold: 50")
+    if not is_tcp and not reader.all("timeout"):
+        reader.assume("timeout: 15s")
+    if not reader.all(f"{THRESHOLDS}.max_requests"):
+        reader.assume(f"max_requests: {DEFAULT_LIMIT}")
+
+
+def _strategy(reader: Reader) -> None:
+    directive = reader.last("lb_policy")
+    policy = directive.words[-1] if directive and directive.words[-1] in STRATEGIES else "ROUND_ROBIN"
+    reader.derived.strategy = f"lb_policy: {policy}"
+    if directive is None:
+        reader.assume("lb_policy: ROUND_ROBIN")
+    else:
+        reader.note(directive, "sets" if policy == directive.words[-1] else "nearest_strategy", option="strategy", strategy=STRATEGIES[policy])
+    strategy: Json = {"name": STRATEGIES[policy]}
+    fields = {"LEAST_REQUEST": (("choice_count", "choice_count", counts(2, 64)),
+                                ("active_request_bias", "active_request_bias.default_value", Range(_real, 0, 100)))}
+    for option, path, bounds in fields.get(policy, ()):
+        if (value := reader.setting(f"lb.{path}", bounds, f"strategy.{option}")) is not None:
+            strategy[option] = value
+    reader.set({"strategy": _hashing(reader, strategy) if directive and policy in ("RING_HASH", "MAGLEV") else strategy})
+    window = reader.setting("lb.slow_start_config.slow_start_window", _TIMES, "slow_start.window_ms")
+    if window:
+        aggression = reader.setting("lb.slow_start_config.aggression.default_value", Range(_real, 0.01, 100), "slow_start.aggression")
+        least = reader.setting("lb.slow_start_config.min_weight_percent.value", Range(_real, 0.1, 100), "slow_start.least_weight")
+        reader.set({"slow_start.window_ms": max(window, 1), "slow_start.aggression": aggression or 1, "slow_start.least_weight": (least or 10) / 100})
+
+
+def _hashing(reader: Reader, strategy: Json) -> Json:
+    """Without a hash policy, Envoy hashes a random number."""
+    policy = reader.last("hash_policy")
+    if policy is None and (reader.all("route") or reader.all("tcp_proxy")):
+        reader.assume("hash_policy", "no_hash_policy")
+        return {"name": "random"}
+    if policy:
+        reader.note(policy, "other_function" if policy.words[-1] == "path" else "hash_of_sources")
+        reader.set({"recorded_sources": policy.words[-1] == "path"})
+    if strategy["name"] == "ring_hash":
+        smallest = reader.setting("lb.minimum_ring_size", counts(1, 1 << 23), "strategy.minimum_ring") or 1024
+        largest = reader.setting("lb.maximum_ring_size", counts(smallest, 1 << 23), "strategy.maximum_ring") or 1 << 23
+        strategy |= {"points": 1, "minimum_ring": smallest, "maximum_ring": largest}
+    elif (size := reader.setting("lb.table_size", counts(2, 5_000_011), "strategy.table_size")) is not None:
+        strategy["table_size"] = size
+    factors = [reader.setting(path, counts(101, 10_000), "strategy.balance_factor", "nearest")
+               for path in ("common_lb_config.consistent_hashing_lb_config.hash_balance_factor", "lb.hash_balance_factor")]
+    return next(({"name": "bounded_ring_hash", "balance_factor": factor / 100} for factor in factors if factor), strategy)
+
+
+def _servers(reader: Reader) -> None:
+    endpoints = [(directive, assignments(directive.words[2:])) for directive in reader.all("endpoint")]
+    priorities = [reader.value(directive, parameters.get("priority", "0"), counts()) or 0 for directive, parameters in endpoints]
+    highest = min(priorities, default=0)
+    for (directive, parameters), priority in zip(endpoints, priorities, strict=True):
+        status, weight = parameters.get("health_status"), parameters.get("load_balancing_weight", "1")
+        is_backup = priority > highest or status == "DEGRADED"
+        reader.note(directive, "priority" if is_backup else "unreadable" if status == UNREADABLE else "server")
+        reader.derived.servers.append(Server(either(reader.value(directive, weight, counts(1), f"load_balancing_weight={weight}"), 1),
+                                             is_backup, status in ("UNHEALTHY", "DRAINING", "TIMEOUT")))
+    if not endpoints:
+        reader.assume("load_assignment", "discovered")
+
+
+def _health(reader: Reader) -> None:
+    if _below(reader, "health_checks"):
+        tcp = reader.last("health_checks.tcp_health_check")
+        connect_only = tcp is not None and tcp.words[-1] == "{}"
+        if tcp and connect_only:
+            reader.note(tcp, "sets", option="health.connect_only")
+        reader.set({"health.on": True, "health.connect_only": connect_only, "health.fail_on_refusal": True, "health.after_result": True})
+
+
+def _outliers(reader: Reader) -> None:
+    """The simulator counts all errors alike, and each of them is a gateway failure."""
+    if not _present(reader, "outlier_detection", "outliers.on"):
+        return
+    options, thresholds = reader.derived.options, [MAX_COUNT]
+    if _is_enforced(reader, "consecutive_5xx", 100, "outliers.consecutive"):
+        thresholds.append(int(str(options.get("outliers.consecutive", 5))))
+    if _is_enforced(reader, "consecutive_gateway_failure", 0, "outliers.consecutive"):
+        thresholds.append(int(reader.setting("outlier_detection.consecutive_gateway_failure", counts(1), "outliers.consecutive") or 5))
+    base = float(str(options.get("outliers.base_ejection_ms", 30_000)))
+    reader.set({"outliers.on": True, "outliers.consecutive": min(thresholds),
+                "outliers.success_rate": _is_enforced(reader, "success_rate", 100, "outliers.success_rate"),
+                "outliers.max_ejection_ms": options.get("outliers.max_ejection_ms", max(base, 300_000))})
+
+
+def _is_enforced(reader: Reader, rule: str, default: int, option: str) -> bool:
+    path = f"outlier_detection.enforcing_{rule}"
+    is_partial = any(directive.words[-1] not in ("0", "100") for directive in reader.all(path))
+    return either(reader.setting(path, _PERCENT, option, "nearest" if is_partial else "sets"), default) > 0
+
+
+def _retries(reader: Reader) -> None:
+    options = reader.derived.options
+    if attempts := reader.setting("max_connect_attempts", counts(1, MAX_RETRIES + 1), "retries.retries"):
+        reader.set({"retries.retries": attempts - 1, "retries.retry_on": ["refused"], "retries.backoff_ms": 0})
+    if not _present(reader, "retry_policy", "retries"):
+        return
+    retry_on, codes = reader.last("retry_policy.retry_on"), reader.last("retry_policy.retriable_status_codes")
+    conditions = retry_on.words[-1].split(",") if retry_on else []
+    if retry_on:
+        reader.note(retry_on, "unknown" if UNREADABLE in conditions else "sets" if set(conditions) <= MEANINGS.keys() else "conditions",
+                    option="retries.retry_on")
+    if codes and "retriable-status-codes" in conditions:
+        reader.note(codes, "conditions")
+        conditions.append(codes.words[-1])
+    predicate = reader.last("retry_policy.retry_host_predicate")
+    if predicate and predicate.words[-1] == "previous_hosts":
+        for directive in (predicate, *reader.all("retry_policy.host_selection_retry_max_attempts")):
+            reader.note(directive, "nearest", option="retries.target")
+        reader.set({"retries.target": "untried"})
+    retried = failures(conditions, MEANINGS)
+    reader.set({"retries.retry_on": retried, "retries.retries": options.get("retries.retries", 1) if retried else 0,
+                "retries.backoff_most_ms": options.get("retries.backoff_most_ms", 10 * float(str(options.get("retries.backoff_ms", 25))))})
+
+
+def _connections(reader: Reader) -> None:
+    """With HTTP/1.1, a request needs a connection of its own, and waits for one if all are in use."""
+    if reader.all("http2"):
+        for path in (f"{THRESHOLDS}.max_connections", f"{THRESHOLDS}.max_pending_requests", "circuit_breakers.per_host_thresholds.max_connections"):
+            for directive in reader.all(path):
+                reader.note(directive, "reuse")
+        return
+    most = either(reader.setting(f"{THRESHOLDS}.max_connections", counts(1), "queue.max_in_flight", "nearest"), DEFAULT_LIMIT)
+    per_host = reader.setting("circuit_breakers.per_host_thresholds.max_connections", counts(1), "balancers.kind.connections")
+    pending = either(reader.setting(f"{THRESHOLDS}.max_pending_requests", counts(0, 10**9), "queue.limit", "nearest"), DEFAULT_LIMIT)
+    if per_host:
+        reader.set({"balancers.kind": {"name": "layer_7", "request_ms": 0, "connections": per_host, "pending": pending}})
+    elif most < float(str(reader.derived.options["breakers.max_requests"])):
+        reader.set({"queue.on": True, "queue.max_in_flight": most, "queue.limit": pending})
+
+
+def _rate_limit(reader: Reader) -> None:
+    """The local rate limit does nothing unless it is both enabled and enforced."""
+    switches = [reader.setting(name, counts(), "rate_limit", "nearest") for name in ("filter_enabled", "filter_enforced")]
+    if not all(switches):
+        for directive in _below(reader, "token_bucket"):
+            reader.note(directive, "no_effect")
+        return
+    burst = reader.setting("token_bucket.max_tokens", counts(1, 10**9), "rate_limit.burst")
+    tokens = reader.setting("token_bucket.tokens_per_fill", counts(1, 10**9), "rate_limit.rate_per_s") or 1
+    interval = reader.setting("token_bucket.fill_interval", _POSITIVE_TIMES, "rate_limit.rate_per_s")
+    if burst and interval:
+        reader.set({"rate_limit.burst": burst, "rate_limit.rate_per_s": min(max(tokens * 1000 / interval, 0.001), 10**7)})

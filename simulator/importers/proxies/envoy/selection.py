@@ -1,0 +1,183 @@
+"""Finds the clusters of a bootstrap file, an xDS file or a config dump, and collects the fields that apply to one of them."""
+
+import ipaddress
+import re
+from pathlib import Path
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.importers.proxies import redaction
+from simulator.importers.proxies.envoy import vocabulary
+from simulator.importers.proxies.envoy.document import Value, is_json, load
+from simulator.importers.proxies.reasons import finding
+from simulator.importers.proxies.redaction import ADDRESS, OMITTED, UNREADABLE
+from simulator.importers.proxies.selection import Original, Selection, Words, choose
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.proxy_origin import Scope
+
+_CLUSTER_FIELDS = {"load_assignment", "lb_policy", "eds_cluster_config", "cluster_type", "hosts", "load_balancing_policy"}
+_STATUSES = ("UNKNOWN", "HEALTHY", "UNHEALTHY", "DRAINING", "TIMEOUT", "DEGRADED")
+_FILTERS = {"ratelimit": "rules", "rate_limit_quota": "rules", "fault": "rules", "adaptive_concurrency": "rules", "cache": "cache",
+            "admission_control": "rules", "connection_limit": "rules", "stateful_session": "not_modelled", "bandwidth_limit": "minor"}
+_ROUTES_COMPARED = 50
+
+
+class Route(NamedTuple):
+    """`action` names the cluster: a route action or a TCP proxy. The others are the mappings around it, or empty."""
+
+    action: Value
+    entry: Value
+    host: Value
+    manager: Value
+    is_tcp: bool = False
+
+
+class Configuration:
+    """The clusters and routes of a file, wherever they are in it."""
+
+    def __init__(self, text: str, include_root: Path | None = None) -> None:
+        self._is_json = is_json(text)
+        self._clusters: dict[str, Value] = {}
+        self._assignments: dict[str, Value] = {}
+        self._routes: dict[str, list[Route]] = {}
+        managers: dict[int, Value] = {}
+        for value in load(text).walk():
+            fields, name = value.fields, value.at("name").text
+            if name and fields.keys() & _CLUSTER_FIELDS and "filter_chains" not in fields:
+                self._clusters.setdefault(name, value)
+            elif "cluster_name" in fields and "endpoints" in fields:
+                self._assignments.setdefault(value.at("cluster_name").text, value)
+            elif "route_config" in fields:
+                managers[id(fields["route_config"])] = value
+            elif "virtual_hosts" in fields:
+                self._add_routes(value, managers.get(id(value), Value()))
+            elif re.search("tcp_?proxy", name + value.at("typed_config", "@type").text, re.I):
+                self._register(Route(value.at("typed_config" if "typed_config" in fields else "config"), value, Value(), Value(), True))
+
+    def names(self) -> list[str]:
+        """The clusters."""
+        if not self._clusters:
+            raise Mistake("file", N_("The Envoy configuration has no clusters. If they come from xDS, use the output of "
+                                     "/config_dump?include_eds."))
+        return list(self._clusters)
+
+    def select(self, wanted: str | None) -> Selection:
+        """The fields of one cluster and of the route to it: the one for the prefix / if there is one, else the first."""
+        name = choose(self.names(), wanted, self._routes)
+        cluster, selection, routes = self._clusters[name], Selection(name), self._routes.get(name, [])
+        assignment = cluster.fields.get("load_assignment") or self._assignments.get(
+            cluster.at("eds_cluster_config", "service_name").text or name, Value())
+        _add_endpoints(selection, cluster, assignment)
+        selection.label = redaction.identifier(name, selection.addresses)
+        selection.add("pool", ["cluster", selection.label, *(["json"] if self._is_json else [])], ("", cluster.line),
+                      Original([], f"cluster {name}"))
+        _add_cluster(selection, cluster)
+        if routes:
+            route = next((route for route in routes if route.entry.at("match", "prefix").text == "/"), routes[0])
+            for scope, words, line in _route_fields(route):
+                _add(selection, scope, words, line)
+            own = [words for _, words, _ in _route_fields(route)]
+            for position, other in enumerate(other for other in routes if other is not route):
+                is_same = position < _ROUTES_COMPARED and [words for _, words, _ in _route_fields(other)] == own
+                selection.findings.append(finding("route", "same_route" if is_same else "other_route", "", other.action.line,
+                                                  line=route.action.line))
+        selection.findings += [finding(f"cluster {OMITTED}", "other_upstream", "", other.line)
+                               for other in self._clusters.values() if other is not cluster]
+        return selection
+
+    def _add_routes(self, configuration: Value, manager: Value) -> None:
+        for host in configuration.at("virtual_hosts").listed():
+            for entry in host.at("routes").listed():
+                self._register(Route(entry.at("route"), entry, host, manager))
+
+    def _register(self, route: Route) -> None:
+        weighted = [entry.at("name").text for entry in route.action.at("weighted_clusters", "clusters").listed()]
+        for name in dict.fromkeys(filter(None, (route.action.at("cluster").text, *weighted))):
+            self._routes.setdefault(name, []).append(route)
+
+
+def _add(selection: Selection, scope: Scope, words: Words, line: int) -> None:
+    selection.add(scope, words, ("", line), Original(words, " ".join(words)))
+
+
+def _add_cluster(selection: Selection, cluster: Value) -> None:
+    for name, value in cluster.fields.items():
+        if name in vocabulary.CLUSTER:
+            for words, line in vocabulary.flattened(name, value):
+                _add(selection, "pool", words, line)
+        elif not vocabulary.UNRELATED.fullmatch(name):
+            selection.findings.append(finding(redaction.keyword(name), "unknown", "", value.line))
+    for policy in cluster.at("load_balancing_policy", "policies").listed()[:1]:
+        extension = policy.at("typed_extension_config")
+        text = (extension.at("typed_config", "@type").text or extension.at("name").text).upper()
+        _add(selection, "pool", ["load_balancing_policy", next((name for name in vocabulary.POLICIES if f".{name}" in text), UNREADABLE)],
+             policy.line)
+        for words, line in vocabulary.flattened("load_balancing_policy", extension.at("typed_config")):
+            if "." in words[0]:
+                _add(selection, "pool", words, line)
+    if http2 := next((value.fields["http2_protocol_options"] for value in cluster.walk() if "http2_protocol_options" in value.fields), None):
+        _add(selection, "pool", ["http2"], http2.line)
+
+
+def _add_endpoints(selection: Selection, cluster: Value, assignment: Value) -> None:
+    for host in cluster.at("hosts").listed():  # the v2 API
+        _add_endpoint(selection, host, host, [])
+    for locality in assignment.at("endpoints").listed():
+        priority = [f"priority={redaction.number(locality.at('priority').text)}"] if "priority" in locality.fields else []
+        if "load_balancing_weight" in locality.fields:
+            _add(selection, "pool", ["endpoints.load_balancing_weight", OMITTED], locality.at("load_balancing_weight").line)
+        for entry in locality.at("lb_endpoints").listed():
+            weight, status = entry.at("load_balancing_weight"), entry.at("health_status").text.upper()
+            parameters = [f"load_balancing_weight={redaction.number(weight.text or weight.at('value').text)}"] * bool(weight.text or weight.fields)
+            parameters += [f"health_status={status if status in _STATUSES else UNREADABLE}"] * bool(status)
+            _add_endpoint(selection, entry, entry.at("endpoint", "address"), parameters + priority)
+    if "policy" in assignment.fields:
+        _add(selection, "pool", ["load_assignment.policy", OMITTED], assignment.at("policy").line)
+
+
+def _add_endpoint(selection: Selection, entry: Value, address: Value, parameters: list[str]) -> None:
+    host, port = address.at("socket_address", "address").text, address.at("socket_address", "port_value").text
+    written = (f"[{host}]:{port}" if ":" in host else f"{host}:{port}") if host else address.at("pipe", "path").text or ADDRESS
+    selection.add_server(written, written)
+    selection.add("pool", ["endpoint", ADDRESS, *parameters], ("", entry.line), Original(["endpoint", written, *parameters], ""))
+    try:
+        ipaddress.ip_address(host or "::")
+    except ValueError:
+        selection.findings.append(finding(f"endpoint {ADDRESS}", "host_name", "", entry.line))
+
+
+def _route_fields(route: Route) -> list[tuple[Scope, list[str], int]]:
+    """A route's retry or hedge policy replaces that of its virtual host as a whole."""
+    action = route.action.fields
+    found: list[tuple[Scope, list[str], int]] = [("route", ["tcp_proxy" if route.is_tcp else "route"], route.action.line)]
+    inherited = [name for name in ("retry_policy", "hedge_policy", "rate_limits") if name not in action and name in route.host.fields]
+    if inherited:
+        found.append(("inherited", ["virtual_host"], route.host.line))
+    found += [("inherited", words, line) for name in inherited for words, line in vocabulary.flattened(name, route.host.at(name))]
+    found += [("route", words, line) for name in vocabulary.ROUTE if name in action for words, line in vocabulary.flattened(name, action[name])]
+    if "weighted_clusters" in action:
+        found.append(("route", ["weighted_clusters", OMITTED], action["weighted_clusters"].line))
+    for policy in route.action.at("hash_policy").listed()[:1]:
+        is_path, by_address = policy.at("header", "header_name").text == ":path", policy.fields.keys() & {"connection_properties", "source_ip"}
+        found.append(("route", ["hash_policy", "path" if is_path else "source_ip" if by_address else OMITTED], policy.line))
+    return found + [("process", words, line) for words, line in _filters(route)]
+
+
+def _filters(route: Route) -> list[tuple[list[str], int]]:
+    """The HTTP filters that reject, delay or answer requests. The most specific local rate limit applies."""
+    found, limit = [], None
+    for entry in route.manager.at("http_filters").listed():
+        name = entry.at("name").text.rpartition(".")[2]
+        name = next(iter(re.findall(r"filters\.http\.(\w+)", entry.at("typed_config", "@type").text)), name)
+        if name == "local_ratelimit":
+            limit = entry.at("typed_config")
+        elif name in _FILTERS:
+            found.append((["http_filters", name, _FILTERS[name]], entry.line))
+    for holder in (route.host, route.entry):
+        limit = next((value for value in holder.at("typed_per_filter_config").fields.values() if "token_bucket" in value.fields), limit)
+    if limit and "token_bucket" in limit.fields:
+        found += vocabulary.flattened("token_bucket", limit.at("token_bucket"))
+        found += [([name, redaction.number(limit.at(name, "default_value", "numerator").text or "0")], limit.at(name).line)
+                  for name in ("filter_enabled", "filter_enforced") if name in limit.fields]
+        found += [(["descriptors", OMITTED], limit.at("descriptors").line)] * ("descriptors" in limit.fields)
+    return found

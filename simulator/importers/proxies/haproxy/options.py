@@ -1,0 +1,280 @@
+"""Derives load balancer options from HAProxy's directives. Defaults: Configuration Manual of HAProxy 2.6 and 3.3, 4.2 and 5.2."""
+
+import re
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from simulator.importers.proxies.derivation import (
+    DAY_MS,
+    MAX_BALANCERS,
+    MAX_COUNT,
+    MAX_RETRIES,
+    Derived,
+    Json,
+    Range,
+    Reader,
+    Server,
+    counts,
+    either,
+    failures,
+    first_choice,
+)
+from simulator.importers.proxies.haproxy import vocabulary
+from simulator.importers.proxies.redaction import UNREADABLE
+from simulator.importers.proxies.selection import Words, check_server_count
+from simulator.scenarios.proxy_origin import Directive
+from simulator.systems.load_balancer.config.presets import NEVER_MS
+
+MAX_WEIGHT, MAX_DRAWS = 256, 16
+TURN_AROUND_MS = 1000
+MEANINGS = {"conn-failure": ("refused",), "empty-response": ("crashed",), "response-timeout": ("timeout",), "503": ("rejected",),
+            "all-retryable-errors": ("refused", "crashed", "timeout", "rejected")}
+
+_UNITS_MS = {"us": 0.001, "ms": 1, "": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": DAY_MS}
+_HASHED = ("source", "uri", "url_param", "hdr", "hash", "rdp-cookie")
+_OPPOSITES = {"no-check": "check", "no-backup": "backup", "enabled": "disabled", "no-ssl": "ssl", "no-check-ssl": "check-ssl",
+              "no-agent-check": "agent-check"}
+_IGNORED_PARAMETERS = {
+    **dict.fromkeys(("minconn", "maxqueue", "agent-check", "observe", "redir", "non-stick", "init-state"), "not_modelled"),
+    **dict.fromkeys(("on-error", "error-limit", "on-marked-down", "on-marked-up", "id", "hash-key"), "minor"), UNREADABLE: "unknown"}
+
+
+def milliseconds(word: str) -> float | None:
+    """A time such as `30s`. A number without a unit means milliseconds."""
+    found = re.fullmatch(r"([0-9]{1,12})(us|ms|[smhd]|)", word)
+    return int(found[1]) * _UNITS_MS[found[2]] if found else None
+
+
+_TIMES, _POSITIVE_TIMES = Range(milliseconds, 0, DAY_MS), Range(milliseconds, 1, DAY_MS)
+
+
+class _Member(NamedTuple):
+    """A server with its parameters, those of `default-server` included."""
+
+    directive: Directive
+    parameters: dict[str, str]
+
+
+def derive(directives: Sequence[Directive], clients: int) -> Derived:
+    """The options, the servers and the report."""
+    reader = Reader(directives, vocabulary.key, clients)
+    for header in (*reader.all("frontend"), *reader.all("backend"), *reader.all("listen")):
+        reader.skip(header)
+    for directive in reader.all("default_backend"):
+        reader.note(directive, "routing")
+    members = _members(reader)
+    is_http = _mode(reader)
+    _strategy(reader)
+    _persistence(reader, members, is_http)
+    _servers(reader, members)
+    _health(reader, [member for member in members if _is_checked(member)])
+    connect = reader.setting("timeout connect", _TIMES, "retries.wait_ms") or None
+    _retries(reader, connect, is_http)
+    _limits(reader, connect)
+    return reader.finish(lambda key: (vocabulary.GLOBAL | vocabulary.FRONTEND | vocabulary.BACKEND).get(key, "unknown"))
+
+
+def strategy_of(words: Words, consistent: bool = False) -> Json:
+    """The strategy for a `balance` directive."""
+    algorithm = "".join(words[1:2])
+    if draws := re.fullmatch(r"random(?:\(([0-9]{1,6})\))?", algorithm):
+        return {"name": "haproxy_random", "draws": min(max(int(draws[1] or 2), 1), MAX_DRAWS)}
+    if algorithm in _HASHED:
+        return {"name": "haproxy_hash", "consistent": consistent}
+    if algorithm in ("first", "sticky"):
+        return {"name": "first", "maxconn": MAX_COUNT}  # the servers' own limits decide
+    return {"name": "haproxy_leastconn" if algorithm == "leastconn" else "smooth_weighted_round_robin"}
+
+
+def server_count(words: Words) -> int:
+    """How many servers a line defines."""
+    return len(vocabulary.template_range("".join(words[2:3]))) if words[0] == "server-template" else 1
+
+
+def _is_on(reader: Reader, key: str, option: str) -> Directive | None:
+    """The effective directive of an option, unless `no` or `default` turns it off."""
+    directive = reader.last(key)
+    if directive is None:
+        return None
+    is_on = directive.words[0] == "option"
+    reader.note(directive, "sets" if is_on else "off", option=option)
+    return directive if is_on else None
+
+
+def _mode(reader: Reader) -> bool:
+    mode = reader.last("mode")
+    is_http = mode is not None and "http" in mode.words
+    if mode is None:
+        reader.assume("mode tcp", "per_connection")
+    else:
+        reader.note(mode, "per_request" if is_http else "per_connection")
+    return is_http
+
+
+def _strategy(reader: Reader) -> None:
+    balance = reader.last("balance")
+    words = balance.words if balance and len(balance.words) > 1 else ["balance", "roundrobin"]
+    hash_type = reader.last("hash-type") if words[1] in _HASHED else None
+    strategy = strategy_of(words, hash_type is not None and "consistent" in hash_type.words)
+    reader.set({"strategy": strategy})
+    reader.derived.strategy = " ".join(words)
+    if balance is None:
+        reader.assume("balance roundrobin", "version_default")
+    elif words[1] == UNREADABLE:
+        reader.note(balance, "unreadable")
+    elif words[1] in _HASHED:
+        _hashing(reader, balance, hash_type)
+    elif words[1] == "sticky" or ("(" in words[1] and words[1] != f"random({strategy.get('draws')})"):
+        reader.note(balance, "nearest_strategy", strategy=str(strategy["name"]))
+    else:
+        reader.note(balance, "sets", option="strategy")
+
+
+def _hashing(reader: Reader, balance: Directive, hash_type: Directive | None) -> None:
+    key = " ".join(word for word in balance.words[1:] if word != "path-only")
+    reader.derived.hash = {"source": "haproxy_source", "uri": "haproxy_uri", "uri whole": "haproxy_uri_whole"}.get(key)
+    reader.note(balance, "hash_of_log" if reader.derived.hash else "hash_of_sources")
+    if hash_type is None:
+        return
+    is_exact = hash_type.words[2:] == [] or hash_type.words[1:] in (["map-based", "sdbm"], ["consistent", "sdbm", "avalanche"])
+    reader.note(hash_type, "sets" if is_exact else "other_function", option="strategy.consistent")
+    if "consistent" in hash_type.words and (factor := reader.setting("hash-balance-factor", counts(0, 10_000), "strategy", "nearest")):
+        reader.set({"strategy": {"name": "bounded_ring_hash", "balance_factor": max(factor, 101) / 100}})
+
+
+def _persistence(reader: Reader, members: list[_Member], is_http: bool) -> None:
+    first = first_choice(reader.derived.options["strategy"])
+    cookie = reader.last("cookie")
+    if cookie and is_http and ("dynamic" in cookie.words or any("cookie" in member.parameters for member in members)):
+        reader.persist(cookie, first)
+    for directive in reader.all("stick"):
+        reader.persist(directive, first)
+    for table in reader.all("stick-table"):
+        reader.note(table, "minor")
+
+
+def _members(reader: Reader) -> list[_Member]:
+    members: list[_Member] = []
+    defaults: dict[str, str] = {}
+    for directive in reader.directives:
+        key = vocabulary.key(directive.words)
+        if key not in ("server", "default-server"):
+            continue
+        reader.note(directive, "server" if key == "server" else "server_defaults")
+        parameters = dict(defaults)
+        for name, taken in vocabulary.parameters(directive.words):
+            parameters.pop(_OPPOSITES.get(name, name), None)
+            parameters[name] = "".join(taken[1:])
+            if name in _IGNORED_PARAMETERS:
+                reader.note(directive, _IGNORED_PARAMETERS[name], f"{key} … {' '.join(taken)}")
+            elif name == "track":
+                reader.note(directive, "nearest", f"{key} … track", option="health")
+        if key == "default-server":
+            defaults = parameters
+            continue
+        check_server_count(len(members) + server_count(directive.words))
+        members += [_Member(directive, parameters)] * server_count(directive.words)
+        if directive.words[0] == "server-template":
+            reader.note(directive, "template", "server-template")
+    return members
+
+
+def _number(reader: Reader, member: _Member, name: str, bounds: Range) -> float | None:
+    word = member.parameters.get(name)
+    return None if word is None else reader.value(member.directive, word, bounds, f"{name} {word}")
+
+
+def _shared(reader: Reader, members: list[_Member], name: str, bounds: Range) -> float | None:
+    """A parameter that the simulator has once for all servers."""
+    default = {"inter": 2000, "rise": 2, "fall": 3}.get(name)
+    values = [_number(reader, member, name, bounds) or default for member in members]
+    if default and not any(name in member.parameters for member in members):
+        reader.assume(f"{name} {'2s' if name == 'inter' else default}")
+    return reader.common(values, members[0].directive, name)
+
+
+def _is_checked(member: _Member) -> bool:
+    return "check" in member.parameters or "track" in member.parameters
+
+
+def _servers(reader: Reader, members: list[_Member]) -> None:
+    any_checked = any(map(_is_checked, members))
+    for member in members:
+        weight = either(_number(reader, member, "weight", counts(0, MAX_WEIGHT)), 1)
+        reader.derived.servers.append(Server(
+            weight=weight or 1, backup="backup" in member.parameters, disabled="disabled" in member.parameters or weight == 0,
+            max_connections=int(_number(reader, member, "maxconn", counts()) or 0) or None,
+            unchecked=any_checked and not _is_checked(member)))
+    reader.set({"equal_weights": True, "first_backup_only": not _is_on(reader, "option allbackups", "first_backup_only")})
+    if any("slowstart" in member.parameters for member in members):
+        reader.set({"slow_start.window_ms": _shared(reader, members, "slowstart", _TIMES), "slow_start.least_weight": 0.001})
+        reader.note(members[0].directive, "nearest", "slowstart", option="slow_start")
+
+
+def _health(reader: Reader, checked: list[_Member]) -> None:
+    reader.set({"detection_ms": NEVER_MS, "health.connect_only": True, "health.fail_on_refusal": True, "health.after_result": True})
+    if not checked:
+        reader.assume("no-check")
+        return
+    kind = _is_on(reader, "option check", "health.connect_only")
+    expects = kind is not None and (kind.words[-1] != "tcp-check" or any("expect" in rule.words for rule in reader.all("tcp-check")))
+    connect_only = [not expects and not _needs_response(member.parameters) for member in checked]
+    interval = _shared(reader, checked, "inter", _POSITIVE_TIMES)
+    reader.set({
+        "health.on": True, "health.connect_only": reader.common(connect_only, checked[0].directive, "check"),
+        "health.interval_ms": interval, "health.timeout_ms": reader.setting("timeout check", _TIMES, "health.timeout_ms") or interval,
+        "health.rise": _shared(reader, checked, "rise", counts(1, 1000)), "health.fall": _shared(reader, checked, "fall", counts(1, 1000)),
+        "health.fast_interval_ms": _shared(reader, checked, "fastinter", _POSITIVE_TIMES),
+        "health.down_interval_ms": _shared(reader, checked, "downinter", _POSITIVE_TIMES)})
+
+
+def _needs_response(parameters: dict[str, str]) -> bool:
+    """A check inherits TLS from its server unless it has its own address, and a hung server completes no handshake."""
+    inherits_tls = "ssl" in parameters and not parameters.keys() & {"port", "addr", "no-check-ssl"}
+    return inherits_tls or "check-ssl" in parameters or "healthcheck" in parameters
+
+
+def _retries(reader: Reader, connect: float | None, is_http: bool) -> None:
+    retries = reader.setting("retries", counts(0, MAX_RETRIES), "retries.retries")
+    if retries is None:
+        reader.assume("retries 3")
+    retry_on = reader.last("retry-on") if is_http else None
+    conditions = retry_on.words[1:] if retry_on and UNREADABLE not in retry_on.words else ["conn-failure"]
+    if retry_on is None:
+        reader.assume("retry-on conn-failure")
+    else:
+        reason = "unreadable" if UNREADABLE in retry_on.words else "sets" if set(conditions) <= {*MEANINGS, "none"} else "conditions"
+        reader.note(retry_on, reason, option="retries.retry_on")
+    redispatch = _is_on(reader, "option redispatch", "retries.target")
+    every = reader.value(redispatch, redispatch.words[2], Range(_signed, -MAX_RETRIES, MAX_RETRIES)) if redispatch and redispatch.words[2:] else -1
+    if not reader.all("option redispatch"):
+        reader.assume("no option redispatch")
+    reader.set({
+        "retries.retries": int(either(retries, 3)), "retries.retry_on": failures(conditions, MEANINGS), "retries.backoff_ms": 0,
+        "retries.target": "redispatch" if redispatch and every != 0 else "same", "retries.redispatch_every": int(every or -1),
+        "retries.wait_ms": min(connect or TURN_AROUND_MS, TURN_AROUND_MS),
+        "retries.try_timeout_ms": reader.setting("timeout server", _TIMES, "retries.try_timeout_ms") or None})
+
+
+def _signed(word: str) -> float | None:
+    return int(word) if re.fullmatch("-?[0-9]{1,12}", word) else None
+
+
+def _limits(reader: Reader, connect: float | None) -> None:
+    """The global `maxconn` and the frontend's both apply."""
+    limits = []
+    for is_global in (True, False):
+        found = [directive for directive in reader.all("maxconn") if (directive.scope == "process") == is_global]
+        for earlier in found[:-1]:
+            reader.note(earlier, "overridden", line=found[-1].line)
+        if found and (limit := reader.value(found[-1], found[-1].words[-1], counts(0, MAX_COUNT))):
+            reader.note(found[-1], "connections")
+            limits.append(int(limit))
+    timeout = reader.setting("timeout queue", _TIMES, "queue.timeout_ms")
+    if not timeout and connect and any(server.max_connections for server in reader.derived.servers):
+        reader.assume("timeout queue = timeout connect")
+    reader.set({"queue.on": True, "queue.timeout_ms": timeout or connect, "queue.max_in_flight": min(limits, default=None)})
+    for threads in reader.all("nbthread"):
+        reader.note(threads, "shared_state")
+    if (processes := reader.setting("nbproc", counts(1, MAX_BALANCERS), "balancers.count") or 1) > 1:
+        reader.set({"balancers.count": int(processes), "balancers.placement": "at_random"})

@@ -1,0 +1,120 @@
+"""Finds the backends of an HAProxy configuration, and collects the directives that apply to one of them."""
+
+from collections import Counter
+from collections.abc import Collection
+from pathlib import Path
+
+from simulator.engine.words import N_
+from simulator.importers.proxies import redaction
+from simulator.importers.proxies.haproxy import vocabulary
+from simulator.importers.proxies.haproxy.syntax import Line, Section, parse
+from simulator.importers.proxies.reasons import finding
+from simulator.importers.proxies.redaction import NAME, OMITTED
+from simulator.importers.proxies.selection import Original, Selection, Words, check_server_count, choose
+from simulator.importers.proxies.source import syntax_error
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.proxy_origin import Scope
+
+_REPEATED = ("rule", "use_backend", "use-server", "http-check", "tcp-check")
+_REPEATS_KEPT = 20
+
+
+class Configuration:
+    """A whole configuration, or some of its sections. HAProxy has no includes."""
+
+    def __init__(self, text: str, include_root: Path | None = None) -> None:
+        self._sections, self._conditions = parse(text)
+        self._backends: dict[str, Section] = {}
+        for section in self._sections:
+            if section.kind in ("backend", "listen") and any(_key(line) == "server" for line in section.lines):
+                if section.name in self._backends:
+                    raise syntax_error("", section.header.number, N_("an upstream with this name is already defined."))
+                self._backends[section.name] = section
+
+    def names(self) -> list[str]:
+        """The `backend` and `listen` sections that have servers."""
+        if not self._backends:
+            raise Mistake("file", N_("The HAProxy configuration has no backend with servers."))
+        return list(self._backends)
+
+    def select(self, wanted: str | None) -> Selection:
+        """The directives of one backend, of its defaults, of the first frontend that uses it, and of the global section."""
+        backend = self._backends[choose(self.names(), wanted)]
+        selection = Selection(backend.name)
+        frontends = [section for section in self._sections if _uses(section, backend)]
+        globals_ = [section for section in self._sections if section.kind == "global"]
+        for section in globals_:
+            _add_lines(selection, "process", section, vocabulary.GLOBAL)
+        for frontend in frontends[:1]:
+            _add(selection, "route", frontend.header, [frontend.kind, NAME])
+            for section in _with_defaults(frontend):
+                _add_lines(selection, "route" if section is frontend else "inherited", section, vocabulary.FRONTEND)
+        for other in frontends[1:]:
+            selection.findings.append(finding(f"{other.kind} {NAME}", "other_frontend", "", other.header.number))
+        _count_servers(selection, backend)
+        selection.label = redaction.identifier(backend.name, selection.addresses)
+        _add(selection, "pool", backend.header, [backend.kind, selection.label])
+        for section in _with_defaults(backend):
+            keys = vocabulary.BACKEND.keys() - ({"rule"} if backend.kind == "listen" else set())  # reported with its frontend half
+            _add_lines(selection, "pool" if section is backend else "inherited", section, keys, report_unknown=True)
+        concerned = {id(section) for section in (None, *globals_, *frontends[:1], *_with_defaults(backend))}
+        selection.findings += [found for section, found in self._conditions
+                               if id(section) in concerned or found.lines[0] < backend.header.number]
+        selection.findings += [finding(f"{other.kind} {OMITTED}", "other_upstream", "", other.header.number)
+                               for other in self._backends.values() if other is not backend]
+        return selection
+
+
+def _key(line: Line) -> str:
+    return vocabulary.key(vocabulary.normalized(line.words))
+
+
+def _uses(section: Section, backend: Section) -> bool:
+    """Whether `section` accepts requests for `backend`."""
+    if backend.kind == "listen":
+        return section is backend
+    lines = (*section.lines, *(section.defaults.lines if section.defaults else ())) if section.kind in ("frontend", "listen") else ()
+    return any(line.words[0].lower() in ("use_backend", "default_backend") and line.words[1:2] == [backend.name] for line in lines)
+
+
+def _with_defaults(section: Section) -> list[Section]:
+    chain = [section]
+    while chain[-1].defaults:
+        chain.append(chain[-1].defaults)
+    return chain[::-1]
+
+
+def _add(selection: Selection, scope: Scope, line: Line, words: Words) -> None:
+    selection.add(scope, words, ("", line.number), Original(line.raw, line.text))
+
+
+def _add_lines(selection: Selection, scope: Scope, section: Section, keys: Collection[str], report_unknown: bool = False) -> None:
+    seen: Counter[str] = Counter()
+    for line in section.lines:
+        words = vocabulary.normalized(line.words)
+        key = vocabulary.key(words)
+        if key in keys:
+            seen[key] += 1
+            safe = vocabulary.redacted(words)
+            if key in _REPEATED and seen[key] > _REPEATS_KEPT and "expect" not in safe:
+                selection.findings.append(finding(" ".join(safe), (vocabulary.FRONTEND | vocabulary.BACKEND)[key], "", line.number))
+            else:
+                _add(selection, scope, line, safe)
+        elif report_unknown and key not in vocabulary.FRONTEND and not vocabulary.UNRELATED.fullmatch(key):
+            selection.findings.append(finding(" ".join(map(redaction.keyword, key.split()[:2])), "unknown", "", line.number))
+
+
+def _count_servers(selection: Selection, backend: Section) -> None:
+    for line in (line for line in backend.lines if _key(line) == "server"):
+        length = vocabulary.head_length(line.words)
+        if len(line.words) < length:
+            raise syntax_error("", line.number, N_("a server needs a name and an address."))
+        names = [line.words[1]]
+        if line.words[0].lower() == "server-template":
+            numbers = vocabulary.template_range(line.words[2])
+            if not numbers:
+                raise syntax_error("", line.number, N_("server-template needs a number or a range of servers."))
+            check_server_count(len(numbers))
+            names = [f"{line.words[1]}{number}" for number in numbers]
+        for name in names:
+            selection.add_server(line.words[length - 1], f"{backend.name}/{name}")

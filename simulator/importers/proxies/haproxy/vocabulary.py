@@ -1,0 +1,128 @@
+"""The HAProxy keywords that concern balancing, and what may be stored of each."""
+
+import re
+from collections.abc import Iterator
+
+from simulator.importers.proxies import redaction
+from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED, UNREADABLE
+from simulator.importers.proxies.selection import Words
+
+CONDITIONS = ("none", "conn-failure", "empty-response", "junk-response", "response-timeout", "0rtt-rejected", "all-retryable-errors",
+              "401", "403", "404", "408", "421", "425", "429", "500", "501", "502", "503", "504")
+CHECKS = ("httpchk", "tcp-check", "mysql-check", "pgsql-check", "redis-check", "ldap-check", "smtpchk", "ssl-hello-chk", "spop-check",
+          "external-check")
+GLOBAL = {"maxconn": "no_effect", "nbproc": "no_effect", "nbthread": "no_effect", "spread-checks": "minor", "maxconnrate": "not_modelled",
+          "maxsessrate": "not_modelled", "max-spread-checks": "minor"}
+FRONTEND = {"maxconn": "no_effect", "rate-limit": "not_modelled", "backlog": "minor", "timeout client": "minor", "use_backend": "routing",
+            "default_backend": "routing", "rule": "rules"}
+BACKEND = {
+    **dict.fromkeys(("balance", "hash-type", "hash-balance-factor", "mode", "retries", "retry-on", "option redispatch", "option allbackups",
+                     "option check", "timeout connect", "timeout server", "timeout queue", "timeout check", "server", "default-server",
+                     "cookie", "stick", "stick-table", "hash-preserve-affinity"), "no_effect"),
+    **dict.fromkeys(("use-server", "force-persist", "ignore-persist", "option persist", "option prefer-last-server", "persist",
+                     "appsession", "dispatch", "option transparent", "load-server-state-from-file", "disabled"), "not_modelled"),
+    **dict.fromkeys(("http-reuse", "option http-server-close", "option httpclose", "option http-keep-alive", "option forceclose",
+                     "max-keep-alive-queue"), "reuse"),
+    **dict.fromkeys(("option abortonclose", "timeout tunnel", "timeout server-fin", "fullconn"), "minor"),
+    **dict.fromkeys(("http-check", "tcp-check", "external-check"), "check_content"), "rule": "rules", "cache-use": "cache",
+}
+"""By section, the keys that are reported, each with the reason that applies if the directive sets no option."""
+
+UNRELATED = re.compile(
+    r"acl|bind(?:-process)?|capture|(?:cli|srv)tcpka-\w+|compression|crt|declare|description|dynamic-cookie-key|email-alert|enabled|"
+    r"error\S+|filter\S*|guid|http-\S+|id|log\S*|monitor\S*|redirect|r(?:eq|sp)\w+|server-state-file-name|source|stats|tcp-re\S+|"
+    r"unique-id-\w+|use-fcgi-app|ssl-f-use|quic-initial|grace|block|max-session-srv-conns|option .*|"
+    r"timeout (?:client.*|http-.*|tarpit)")
+
+NUMERIC = ("weight", "maxconn", "minconn", "maxqueue", "inter", "fastinter", "downinter", "rise", "fall", "slowstart", "error-limit", "id")
+FLAGS = ("check", "no-check", "backup", "no-backup", "disabled", "enabled", "ssl", "no-ssl", "check-ssl", "no-check-ssl", "agent-check",
+         "no-agent-check", "non-stick")
+NAMED = ("cookie", "track", "observe", "on-error", "on-marked-down", "on-marked-up", "redir", "resolvers", "port", "addr", "init-state",
+         "hash-key", "healthcheck")
+"""Server parameters that are stored without their value."""
+
+_OTHER_VALUED = re.compile(
+    r"agent-(?:addr|inter|port|send)|alpn|ca-file|cc|check-(?:alpn|pool-conn-name|proto|sni)|ciphers|ciphersuites|(?:client-)?sigalgs|"
+    r"crl-file|crt|curves|guid|idle-ping|init-addr|ktls|log-\w+|max-reuse|namespace|npn|pool-\S+|proto|proxy-v2-options|quic-cc-algo|"
+    r"resolve-\w+|shard|sni|socks4|ssl-m\w+-ver|tcp-md5sig|tcp-ut|verify|verifyhost|ws|source|usesrc|interface")
+_OTHER_FLAG = re.compile(r"(?:no|force|send|check|set)-\S+|allow-0rtt|renegotiate|sni-auto|ssl-reuse|stick|strict-maxconn|tfo|tls-tickets")
+_OLD_NAMES = {"contimeout": ["timeout", "connect"], "srvtimeout": ["timeout", "server"], "clitimeout": ["timeout", "client"],
+              "redispatch": ["option", "redispatch"]}
+_REJECTS = ("deny", "reject", "tarpit", "silent-drop", "set-priority-class", "set-priority-offset", "set-timeout", "set-retries",
+            "disable-l7-retry", "pause")
+_ALGORITHM = re.compile(r"roundrobin|static-rr|leastconn|first|source|uri|url_param|hash|sticky|random(?:\([0-9]{1,6}\))?|(?:hdr|rdp-cookie)\b")
+
+
+def normalized(words: Words) -> list[str]:
+    """Keywords in lower case, and those of HAProxy 1.x under their present names."""
+    length = 3 if words[0].lower() in ("no", "default") else 2 if words[0].lower() in ("option", "timeout") else 1
+    lowered = [word.lower() for word in words[:length]]
+    return [*_OLD_NAMES.get(lowered[0], lowered), *words[length:]]
+
+
+def key(words: Words) -> str:
+    """Directives with the same key override each other."""
+    first, *rest = words[1:] if words[0] in ("no", "default") and len(words) > 1 else words
+    if first in ("option", "timeout") and rest:
+        return "option check" if rest[0] in CHECKS else f"{first} {rest[0]}"
+    if first in ("http-request", "tcp-request"):
+        return "rule" if any(word in _REJECTS for word in rest[:2]) else "cache-use" if "cache-use" in rest[:1] else first
+    return "server" if first == "server-template" else first
+
+
+def redacted(words: Words) -> list[str]:
+    """A directive without anything that could be a secret or an address."""
+    name, arguments = key(words), words[1:]
+    if name in ("server", "default-server"):
+        return _server(words)
+    if name == "balance":
+        algorithm = _ALGORITHM.match("".join(arguments[:1]).lower())
+        options = redaction.known(arguments[1:], ("whole", "path-only", "len", "depth")) if algorithm and algorithm[0] == "uri" else []
+        return [name, algorithm[0] if algorithm else UNREADABLE, *(OMITTED if word == UNREADABLE else word for word in options)]
+    if name in ("retries", "maxconn", "fullconn", "nbproc", "nbthread", "hash-balance-factor") or name.startswith("timeout "):
+        head = [*map(redaction.keyword, name.split())]
+        return [*head, redaction.number(" ".join(words[len(head):]))]
+    if name.startswith("option "):
+        length = 3 if words[0] in ("no", "default") else 2
+        return [*words[:length], *(map(redaction.number, words[length:length + 1]) if name == "option redispatch" else ())]
+    if name == "rule":
+        return [words[0], next(word for word in arguments if word in _REJECTS), OMITTED]
+    keywords = {"retry-on": CONDITIONS, "mode": ("http", "tcp"),
+                "hash-type": ("map-based", "consistent", "sdbm", "djb2", "wt6", "crc32", "none", "avalanche")}
+    if name in keywords:
+        return [name, *redaction.known(arguments, keywords[name])]
+    detail = [word for word in arguments[:2] if word in ("expect", "send", "connect", "on", "match", "cache-use")]
+    return [redaction.keyword(words[0]), *detail[:1], *([OMITTED] if arguments else []), *(["dynamic"] if "dynamic" in arguments else [])]
+
+
+def head_length(words: Words) -> int:
+    """How many words of a server line come before its parameters."""
+    return {"server": 3, "server-template": 4}.get(words[0].lower(), 1)
+
+
+def parameters(words: Words) -> Iterator[tuple[str, Words]]:
+    """The parameters of a server line: the name in lower case, and the words that it takes up."""
+    position = head_length(words)
+    while position < len(words):
+        name = words[position].lower()
+        length = 2 if name in NUMERIC or name in NAMED or _OTHER_VALUED.fullmatch(name) else 1
+        yield name, words[position:position + length]
+        position += length
+
+
+def template_range(word: str) -> range:
+    """The numbers of the servers of a `server-template`; empty if `word` is neither a count nor a range."""
+    found = re.fullmatch(r"(?:([0-9]{1,9})-)?([0-9]{1,9})", word)
+    return range(int(found[1] or 1), int(found[2]) + 1) if found else range(0)
+
+
+def _server(words: Words) -> list[str]:
+    head = {"server": [NAME, ADDRESS], "server-template": [NAME, "".join(words[2:3]), ADDRESS]}.get(words[0], [])
+    kept: dict[str, list[str]] = {}
+    for name, taken in parameters(words):
+        kept.pop(name, None)  # the order decides between `check` and `no-check`
+        if name in NUMERIC or name in NAMED or name in FLAGS:
+            kept[name] = [name] if name in FLAGS else [name, OMITTED if name in NAMED else redaction.number("".join(taken[1:]))]
+        elif not _OTHER_VALUED.fullmatch(name) and not _OTHER_FLAG.fullmatch(name):
+            kept[UNREADABLE] = [UNREADABLE]
+    return [words[0], *head, *(word for taken in kept.values() for word in taken)]

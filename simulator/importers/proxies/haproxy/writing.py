@@ -1,0 +1,221 @@
+"""Writes load balancer options as HAProxy directives."""
+
+from collections.abc import Iterator
+from functools import partial
+from itertools import count, groupby
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.derivation import Json, Server
+from simulator.importers.proxies.haproxy import vocabulary
+from simulator.importers.proxies.haproxy.options import MEANINGS, TURN_AROUND_MS, server_count
+from simulator.importers.proxies.plan import Edit, Goal, Plan, line_edits, time_text
+from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED, UNREADABLE, example_address
+from simulator.importers.proxies.selection import Original, Words
+from simulator.scenarios.mistake import Phrase
+from simulator.systems.load_balancer.config import Config
+
+Parameters = dict[str, str]
+"""By parameter, the words that set it; empty to remove it."""
+
+_SAME_PARAMETER = {"no-check": "check", "no-backup": "backup", "enabled": "disabled"}
+_FIRST_CHOICES = {"round_robin": "roundrobin", "least_connections": "leastconn", "random": "random(1)"}
+
+
+def algorithm_of(strategy: Json) -> str | None:
+    """The argument of `balance` that is closest to `strategy`; None if HAProxy has nothing like it."""
+    match strategy:
+        case {"name": "round_robin" | "smooth_weighted_round_robin"}:
+            return "roundrobin"
+        case {"name": "least_connections" | "weighted_least_connections" | "haproxy_leastconn"}:
+            return "leastconn"
+        case {"name": "random" | "power_of_two" | "haproxy_random" | "least_request"}:
+            return f"random({strategy.get('draws') or strategy.get('choices') or strategy.get('choice_count') or 1})"
+        case {"name": "first"}:
+            return "first"
+        case {"name": "sticky_cookie", "first": str(first)}:
+            return _FIRST_CHOICES[first]
+        case {"name": "source_hash" | "haproxy_hash" | "nginx_hash" | "ring_hash" | "bounded_ring_hash" | "maglev" | "rendezvous"}:
+            return "source"
+    return None
+
+
+def write(plan: Plan, goal: Goal) -> bool:
+    """Plan the changes. False if HAProxy has nothing like the wanted strategy."""
+    has_strategy = _strategy(plan, goal)
+    _servers(plan, goal)
+    _checks(plan, goal)
+    _retries(plan, goal)
+    _limits(plan, goal)
+    return has_strategy
+
+
+def example(words: Words, index: int) -> Original:
+    """A stored directive as a file could have it."""
+    if vocabulary.key(words) == "server":
+        name = f"s{index + 1}" + ("-" if words[0] == "server-template" else "")
+        head = [{NAME: name, ADDRESS: example_address(index)}.get(word, word) for word in words[:vocabulary.head_length(words)]]
+        taken = [["cookie", name] if parameter == "cookie" else taken for parameter, taken in vocabulary.parameters(words)]
+        words = [*head, *(word for part in taken if not {OMITTED, UNREADABLE, "ssl", "check-ssl", "agent-check"} & set(part) for word in part)]
+    return Original(words, " ".join(words))
+
+
+def edits(plan: Plan) -> list[Edit]:
+    """The edits of the plan."""
+    return list(line_edits(plan.steps, " ".join, lambda scope: plan.header(scope, "frontend", "backend", "listen")))
+
+
+def _is_http(plan: Plan) -> bool:
+    return any("http" in step.directive.words for step in plan.find("mode")[-1:])
+
+
+def _needs_cookies(plan: Plan, goal: Goal) -> bool:
+    return goal.wanted.strategy.name == "sticky_cookie" != goal.today.strategy.name and _is_http(plan)
+
+
+def _strategy(plan: Plan, goal: Goal) -> bool:
+    wanted, today = goal.wanted.strategy.model_dump(), goal.today.strategy.model_dump()
+    if wanted == today:
+        return True
+    algorithm = algorithm_of(wanted)
+    if algorithm is None:
+        return False
+    if not algorithm == algorithm_of(today) == "source":  # otherwise the user's hash key stays
+        plan.set("pool", "balance", algorithm)
+    if algorithm == "source":
+        is_modulo = wanted["name"] == "source_hash" or wanted.get("consistent") is False or wanted.get("method") in ("ip", "modulo")
+        plan.set("pool", "hash-type", "map-based" if is_modulo else "consistent")
+        if "balance_factor" in wanted or plan.find("hash-balance-factor"):
+            plan.set("pool", "hash-balance-factor", round(100 * wanted.get("balance_factor", 0)))
+    if _needs_cookies(plan, goal):
+        plan.set("pool", "cookie", "SERVERID", "insert", "indirect", "nocache")
+    elif today["name"] == "sticky_cookie" != wanted["name"]:
+        plan.remove("cookie", "stick")
+        plan.notes.append(Phrase(N_("This strategy has no session persistence: clients will move between servers.")))
+    return True
+
+
+def _parameters(server: Server, config: Config, plan: Plan) -> Parameters:
+    """Negative forms are needed only where `default-server` might say the opposite."""
+    health, has_defaults, is_checked = config.health, bool(plan.find("default-server")), config.health.on and not server.unchecked
+
+    def flag(is_set: bool, word: str, opposite: str) -> str:
+        return word if is_set else opposite if has_defaults else ""
+
+    def time(name: str, ms: float | None) -> str:
+        return f"{name} {time_text(ms)}" if ms else ""
+
+    return {"weight": f"weight {round(server.weight)}", "backup": flag(server.backup, "backup", "no-backup"),
+            "maxconn": flag(bool(server.max_connections), f"maxconn {server.max_connections}", "maxconn 0"),
+            "disabled": flag(server.disabled, "disabled", "enabled"), "check": flag(is_checked, "check", "no-check"),
+            "slowstart": time("slowstart", config.slow_start.window_ms) or flag(False, "", "slowstart 0"),
+            **({"inter": time("inter", health.interval_ms), "rise": f"rise {health.rise}", "fall": f"fall {health.fall}",
+                "fastinter": time("fastinter", health.fast_interval_ms), "downinter": time("downinter", health.down_interval_ms)}
+               if is_checked else {})}
+
+
+def _changed(today: Server, wanted: Server, plan: Plan, goal: Goal) -> Parameters:
+    before = _parameters(today, goal.today, plan)
+    changed = {name: words for name, words in _parameters(wanted, goal.wanted, plan).items() if words != before.get(name)}
+    return changed | ({"weight": f"weight {round(wanted.weight)}"} if today.disabled and not wanted.disabled else {})  # it may be `weight 0`
+
+
+def _servers(plan: Plan, goal: Goal) -> None:
+    steps = plan.find("server")
+    taken = {word for step in steps for word in step.original.words[1:2]}
+    names = (name for number in count(1) if (name := f"new{number}") not in taken)
+    addresses: Iterator[str] = map(example_address, count(len(goal.servers)))
+    position, cookies, known = 0, _needs_cookies(plan, goal), {}
+    for step in steps:
+        size = server_count(step.directive.words)
+        pairs = [(today, server) for today, fate in zip(goal.servers[position:position + size], goal.fates[position:position + size],
+                                                        strict=False) for server in fate]
+        known |= {pair: _changed(*pair, plan, goal) for pair in set(pairs) - known.keys()}
+        changes = [known[pair] for pair in pairs]
+        if step.directive.words[0] == "server-template":
+            step.change = partial(_template_lines, changes)
+        else:
+            step.change = partial(_server_lines, changes, [(next(names), next(addresses)) for _ in changes[1:]], cookies)
+        position += size
+    if goal.wanted.first_backup_only != goal.today.first_backup_only:
+        plan.set("pool", *(["no"] if goal.wanted.first_backup_only else []), "option", "allbackups")
+
+
+def _server_lines(changes: list[Parameters], new: list[tuple[str, str]], cookies: bool, words: Words) -> list[Words]:
+    """New servers copy the parameters of the one before them, except those that identify it."""
+    had_cookie = "cookie" in dict(vocabulary.parameters(words))
+    lines = [_with(words, change | ({"cookie": f"cookie {words[1]}"} if cookies and not had_cookie else {})) for change in changes[:1]]
+    for (name, address), change in zip(new, changes[1:], strict=True):
+        own = {"cookie": f"cookie {name}" if cookies or had_cookie else "", "id": "", "guid": "", "addr": ""}
+        lines.append(_with([words[0], name, address, *words[3:]], change | own))
+    return lines
+
+
+def _template_lines(changes: list[Parameters], words: Words) -> list[Words]:
+    """One template for each run of equal servers."""
+    first, lines = vocabulary.template_range(words[2].strip("\"'")).start, []
+    first = first if "-" in words[2] else 1
+    for change, run in groupby(changes):
+        last = first + len(list(run)) - 1
+        lines.append(_with([*words[:2], str(last) if first == 1 and "-" not in words[2] else f"{first}-{last}", *words[3:]], change))
+        first = last + 1
+    return lines
+
+
+def _with(words: Words, changes: Parameters) -> Words:
+    rest, result = dict(changes), list(words[:vocabulary.head_length(words)])
+    for written, taken in vocabulary.parameters(words):
+        name = _SAME_PARAMETER.get(written, written)
+        result += rest.pop(name, "").split() if name in changes else taken
+    return [*result, *(word for text in rest.values() for word in text.split())]
+
+
+def _checks(plan: Plan, goal: Goal) -> None:
+    today, wanted = goal.today.health, goal.wanted.health
+    if not wanted.on:
+        return
+    if wanted.connect_only != today.connect_only or not today.on:
+        kinds = plan.find("option check")
+        if not wanted.connect_only and (today.on or not kinds):
+            plan.set("pool", "option", "httpchk")
+            plan.notes.append(Phrase(N_("option httpchk sends OPTIONS /. Add the path of your health endpoint.")))
+        elif wanted.connect_only and kinds:
+            plan.remove("http-check", "tcp-check")
+            plan.set("pool", "option", "tcp-check")
+    follows_interval = not plan.find("timeout check")
+    if wanted.timeout_ms != (wanted.interval_ms if follows_interval else today.timeout_ms if today.on else None):
+        plan.set("pool", "timeout", "check", time_text(wanted.timeout_ms))
+
+
+def _retries(plan: Plan, goal: Goal) -> None:
+    today, wanted = goal.today.retries, goal.wanted.retries
+    if wanted.retries != today.retries:
+        plan.set("pool", "retries", wanted.retries)
+    if set(wanted.retry_on) != set(today.retry_on) and _is_http(plan):
+        conditions = [name for name, meant in MEANINGS.items() if len(meant) == 1 and meant[0] in wanted.retry_on]
+        kept = [word for step in plan.find("retry-on")[-1:] for word in step.directive.words[1:] if word not in (*MEANINGS, "none", UNREADABLE)]
+        plan.set("pool", "retry-on", *([*conditions, *kept] or ["none"]))
+    if wanted.target == "same" != today.target:
+        plan.set("pool", "no", "option", "redispatch")
+    elif wanted.target != "same" and (wanted.target, wanted.redispatch_every) != (today.target, today.redispatch_every):
+        every = wanted.redispatch_every if wanted.target == "redispatch" else 1
+        plan.set("pool", "option", "redispatch", *([] if every == -1 else [every]))
+    if wanted.try_timeout_ms != today.try_timeout_ms:
+        plan.set("pool", "timeout", "server", time_text(wanted.try_timeout_ms or 0))
+
+
+def _limits(plan: Plan, goal: Goal) -> None:
+    today, wanted, wait = goal.today.queue, goal.wanted.queue, goal.wanted.retries.wait_ms
+    changes_wait = bool(wait and wait <= TURN_AROUND_MS and wait != goal.today.retries.wait_ms)
+    if wait and changes_wait:
+        plan.set("pool", "timeout", "connect", time_text(wait))
+    if wanted.timeout_ms and (wanted.timeout_ms != today.timeout_ms or changes_wait):  # by default it follows `timeout connect`
+        plan.set("pool", "timeout", "queue", time_text(wanted.timeout_ms))
+    if wanted.max_in_flight == today.max_in_flight:
+        return
+    if wanted.max_in_flight is None:
+        plan.remove("maxconn")
+        return
+    plan.set("route", "maxconn", wanted.max_in_flight)
+    limits = [step.directive.words[-1] for step in plan.find("maxconn") if step.directive.scope == "process"]
+    if limits and limits[-1].isdecimal() and int(limits[-1]) < wanted.max_in_flight:
+        plan.set("process", "maxconn", wanted.max_in_flight)

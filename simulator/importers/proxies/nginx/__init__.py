@@ -1,0 +1,1 @@
+"""NGINX: syntax, includes, the directives of one upstream, their options, and the lines to change."""

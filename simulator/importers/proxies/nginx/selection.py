@@ -1,0 +1,256 @@
+"""Finds the upstreams of an NGINX configuration, and collects the directives that apply to one of them."""
+
+import ipaddress
+import re
+import zlib
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.importers.proxies import redaction
+from simulator.importers.proxies.nginx import vocabulary
+from simulator.importers.proxies.nginx.includes import Includes
+from simulator.importers.proxies.nginx.syntax import Node
+from simulator.importers.proxies.reasons import finding
+from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
+from simulator.importers.proxies.selection import Original, Selection, Words, choose
+from simulator.importers.proxies.source import syntax_error
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.proxy_origin import Scope
+
+_PASSES = {f"{module}_pass" for module in vocabulary.MODULES}
+_CONTAINERS = ("http", "stream", "server", "location", "if", "limit_except")
+_VARIABLE = re.compile(r"\$\{?(\w+)\}?")
+_MAX_VALUES = 20
+_ROUTES_COMPARED = 50
+
+
+class Route(NamedTuple):
+    """A `*_pass` directive and the blocks around it, outermost first."""
+
+    node: Node
+    blocks: tuple[Node, ...]
+
+
+class Configuration:
+    """A whole configuration, the output of `nginx -T`, or a snippet of any level."""
+
+    def __init__(self, text: str, include_root: Path | None) -> None:
+        self._includes = Includes(text, include_root)
+        self._top = self._includes.tree()
+        self._upstreams: dict[str, Route] = {}
+        self._values: dict[str, list[str]] = {}
+        self._routes: dict[str, list[Route]] = {}
+        self._nodes = list(_walk(self._top, ()))
+        self._relevant: dict[int, list[Node]] = {}
+        for node, blocks in self._nodes:
+            self._index(node, blocks)
+        for route in (route for route in self._nodes if route.node.name in _PASSES and len(route.node.raw) > 1):
+            for target in self._targets(route):
+                self._routes.setdefault(target, []).append(route)
+
+    def names(self) -> list[str]:
+        """The upstream blocks, then the direct targets. A `stream` upstream with the name of an HTTP one ends in "@stream"."""
+        names = list(dict.fromkeys([*self._upstreams, *self._routes]))
+        if names:
+            return names
+        if any(found.reason == "not_included" for found in self._includes.findings.values()):
+            raise Mistake("file", N_("The file has no upstream block or proxy_pass, and its includes were not read. Use the output of "
+                                     "nginx -T, or the file that has the upstream."))
+        raise Mistake("file", N_("The NGINX configuration has no upstream block or proxy_pass."))
+
+    def select(self, wanted: str | None) -> Selection:
+        """The directives of one upstream and of the location that passes to it: `location /` if there is one, else the first."""
+        name = choose(self.names(), wanted, self._upstreams)
+        selection = Selection(name, findings=list(self._includes.findings.values()))
+        routes, upstream = self._routes.get(name, []), self._upstreams.get(name)
+        route = next((route for route in routes if route.blocks and route.blocks[-1].raw[1:] == ["/"]), routes[0] if routes else None)
+        self._add_process(selection)
+        context = route or self._upstreams[name]
+        if stream := next((block for block in context.blocks if block.name == "stream"), None):
+            _add(selection, "inherited", stream, ["stream"])
+        self._add_route(selection, context, route.node.name.removesuffix("_pass") if route else "proxy")
+        if upstream:
+            _add_upstream(selection, upstream.node)
+        else:
+            _add_direct(selection, context.node)
+        if route:
+            self._add_pass(selection, route, routes)
+        for other, (node, _) in (self._upstreams | {key: found[0] for key, found in self._routes.items() if key not in self._upstreams}).items():
+            if other != name:
+                selection.findings.append(finding(f"{node.name} {OMITTED}", "other_upstream", node.label, node.line))
+        return selection
+
+    def _index(self, node: Node, blocks: tuple[Node, ...]) -> None:
+        arguments = node.arguments if node.name in ("upstream", "set", "map", "split_clients") else []
+        if node.name == "upstream" and node.block is not None and arguments:
+            name = arguments[0]
+            if (earlier := self._upstreams.get(name)) and _in_stream(earlier.blocks) == _in_stream(blocks):
+                raise syntax_error(node.label, node.line, N_("an upstream with this name is already defined."))
+            if earlier and _in_stream(earlier.blocks):
+                self._upstreams[f"{name}@stream"] = earlier
+            self._upstreams[f"{name}@stream" if earlier and _in_stream(blocks) else name] = Route(node, blocks)
+        elif node.name == "set" and len(arguments) == 2:
+            self._values.setdefault(arguments[0].lstrip("$"), []).append(arguments[1])
+        elif len(arguments) == 2:
+            values = [entry.arguments[0] for entry in node.block or () if len(entry.raw) == 2]
+            self._values.setdefault(arguments[1].lstrip("$"), []).extend(values)
+
+    def _targets(self, route: Route) -> list[str]:
+        """The upstreams or addresses that a `*_pass` can mean, with the values that `set` and `map` give to its variables."""
+        targets = [route.node.arguments[0][:500]]
+        for _ in range(3):
+            targets = [filled for target in targets for filled in self._filled(target)][:_MAX_VALUES]
+        names = []
+        for target in filter(None, map(_authority, targets)):
+            candidates = [f"{target}@stream"] * _in_stream(route.blocks) + [target, target.lower(), target.rpartition(":")[0]]
+            names.append(next((name for name in candidates if name in self._upstreams), target))
+        return list(dict.fromkeys(names)) or [route.node.arguments[0]]
+
+    def _filled(self, target: str) -> list[str]:
+        variable = next((found for found in _VARIABLE.finditer(target) if self._values.get(found[1])), None)
+        if variable is None:
+            return [target]
+        return [(target[:variable.start()] + value + target[variable.end():])[:500] for value in self._values[variable[1]][:_MAX_VALUES]]
+
+    def _add_process(self, selection: Selection) -> None:
+        for node in self._top:
+            if node.name == "events":
+                _add(selection, "process", node, ["events"])
+            for inner in (node.block or []) if node.name == "events" else [node]:
+                if inner.name in vocabulary.PROCESS:
+                    _add(selection, "process", inner)
+
+    def _settings(self, route: Route, module: str) -> list[tuple[Node, Node | None]]:
+        """The relevant directives around a route, each with its block, outermost first."""
+        found = []
+        for block in (None, *route.blocks):
+            if id(block) not in self._relevant:
+                nodes = self._top if block is None else block.block or []
+                self._relevant[id(block)] = [node for node in nodes if _is_relevant(node)]
+            found += [(node, block) for node in self._relevant[id(block)]
+                      if node.name.startswith(f"{module}_") or not vocabulary.key([node.name]).startswith("*")]
+        return found
+
+    def _add_route(self, selection: Selection, route: Route, module: str) -> None:
+        server = next((block for block in route.blocks if block.name == "server"), None)
+        own = next((block for block in reversed(route.blocks) if block.name in ("location", "server")), None)
+        settings = self._settings(route, module)
+        if server:
+            _add(selection, "inherited", server, ["server_block"])
+            self._add_listen(selection, server)
+        if own:
+            _add(selection, "route", own, ["location", "/" if own.raw[1:] == ["/"] else OMITTED] if own is not server else ["server_block"])
+        innermost = {node.name: (node, block) for node, block in settings}
+        for node, block in settings:
+            winner, level = innermost[node.name]
+            if node.name in ("limit_req", "limit_conn") and block is not level:  # an inner block replaces the whole list
+                selection.findings.append(finding(f"{node.name} {OMITTED}", "overridden", node.label, node.line, line=winner.line))
+                continue
+            _add(selection, "route" if block is own else "inherited", node)
+            if node.name in ("limit_req", "limit_conn"):
+                self._add_zone(selection, node)
+
+    def _add_zone(self, selection: Selection, limit: Node) -> None:
+        """The definition follows the limit that uses it."""
+        zone = vocabulary.zone_of(limit.arguments)
+        for node, _ in self._nodes:
+            if node.name == f"{limit.name}_zone" and vocabulary.zone_of(node.arguments) == zone:
+                _add(selection, "inherited", node)
+                return
+
+    def _add_listen(self, selection: Selection, server: Node) -> None:
+        """`reuseport` is written once for a socket, in any of the servers that share it."""
+        sockets = {_socket(node) for node in server.block or () if node.name == "listen"} or {"80"}
+        for node, _ in self._nodes:
+            if node.name == "listen" and "reuseport" in map(str.lower, node.arguments) and _socket(node) in sockets:
+                _add(selection, "inherited", node, ["listen", ADDRESS, "reuseport"])
+                return
+
+    def _add_pass(self, selection: Selection, route: Route, routes: list[Route]) -> None:
+        scheme = re.match(r"(?:https?|grpcs?|s?uwsgi)://", route.node.arguments[0])
+        words = [route.node.name, (scheme[0] if scheme else "") + (selection.label if selection.name in self._upstreams else ADDRESS)]
+        _add(selection, "route", route.node, words)
+        if "$" in _authority(route.node.arguments[0]):
+            selection.findings.append(finding(" ".join(words), "variable_target", route.node.label, route.node.line))
+        own = self._effective(route)
+        for position, other in enumerate(other for other in routes if other is not route):
+            reason = "same_route" if position < _ROUTES_COMPARED and self._effective(other) == own else "other_route"
+            selection.findings.append(finding(f"{other.node.name} {OMITTED}", reason, other.node.label, other.node.line, line=route.node.line))
+
+    def _effective(self, route: Route) -> dict[str, list[str]]:
+        settings = self._settings(route, route.node.name.removesuffix("_pass"))
+        return {node.name: node.raw for node, _ in settings
+                if vocabulary.IGNORED.get(vocabulary.key([node.name])) in (None, "no_effect", "cache")}
+
+
+def server_hash(address: str) -> str:
+    """The checksum of a server from which `hash ... consistent` computes its points (ngx_http_upstream_hash_module.c)."""
+    with_port = re.fullmatch(r"(.*):([0-9]*)", address)
+    host, port = (address[5:], "") if address.lower().startswith("unix:") else with_port.groups() if with_port else (address, "")
+    return format(zlib.crc32(f"{host}\0{port}".encode()), "08x")
+
+
+def _walk(nodes: list[Node], blocks: tuple[Node, ...]) -> Iterator[Route]:
+    for node in nodes:
+        yield Route(node, blocks)
+        if node.block and node.name in _CONTAINERS:
+            yield from _walk(node.block, (*blocks, node))
+
+
+def _is_relevant(node: Node) -> bool:
+    """An error page matters only if it hands the request to another location."""
+    return vocabulary.key([node.name]) in vocabulary.ROUTE and (node.name != "error_page" or node.raw[-1].startswith("@"))
+
+
+def _in_stream(blocks: tuple[Node, ...]) -> bool:
+    return bool(blocks) and blocks[0].name == "stream"
+
+
+def _socket(listen: Node) -> str:
+    return re.sub(r"^(?:\*|0\.0\.0\.0):", "", "".join(listen.arguments[:1]))
+
+
+def _authority(target: str) -> str:
+    """A URL without scheme, credentials and path."""
+    rest = re.sub(r"^(?:[a-z]+|\$scheme)://", "", target, flags=re.I)
+    if rest.startswith("unix:"):
+        return "unix:" + rest[5:].partition(":")[0]
+    return re.split(r"[/?]|\$\{?(?:request_uri|uri|is_args|[0-9])\b", rest)[0].rpartition("@")[2]
+
+
+def _add(selection: Selection, scope: Scope, node: Node, words: Words | None = None) -> None:
+    selection.add(scope, words or vocabulary.redacted(node.name, node.arguments), (node.label, node.line),
+                  Original(node.raw, node.text, node.path))
+
+
+def _add_upstream(selection: Selection, upstream: Node) -> None:
+    nodes = upstream.block or []
+    servers = [node for node in nodes if node.name == "server"]
+    for node in servers:
+        if len(node.raw) < 2 or "server" in node.raw[1:]:
+            raise syntax_error(node.label, node.line, N_("a server needs one address and a semicolon."))
+        _add_address(selection, node, node.arguments[0], 80)
+    selection.label = redaction.identifier(upstream.arguments[0], selection.addresses)
+    _add(selection, "pool", upstream, ["upstream", selection.label])
+    for node in nodes:
+        _add(selection, "pool", node)
+
+
+def _add_direct(selection: Selection, node: Node) -> None:
+    """A `*_pass` to an address has an implicit upstream with one server."""
+    selection.label = NAME
+    port = 443 if re.match("(?:https|grpcs)://", node.arguments[0]) else 80
+    _add_address(selection, node, selection.name, port)
+    selection.add("pool", ["server", ADDRESS], (node.label, node.line), Original(["server", selection.logged_as[0]], "", node.path))
+
+
+def _add_address(selection: Selection, node: Node, address: str, default_port: int) -> None:
+    is_complete = address.startswith("unix:") or re.search(r":[0-9$][^\]]*$", address)
+    selection.add_server(address, address if is_complete else f"{address}:{default_port}")
+    try:
+        ipaddress.ip_address(selection.logged_as[-1].rpartition(":")[0].strip("[]"))
+    except ValueError:
+        if not address.startswith("unix:"):
+            selection.findings.append(finding(f"server {ADDRESS}", "host_name", node.label, node.line))

@@ -1,0 +1,143 @@
+"""Collects changes to directives, and turns them into edits of the user's file."""
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from simulator.importers.proxies.derivation import Server
+from simulator.importers.proxies.selection import Original, Words
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.proxy_origin import Directive, Scope
+from simulator.systems.load_balancer.config import Config
+
+Change = Callable[[Words], list[Words]]
+"""From a directive's words to the directives that replace it. It is applied to the user's words and to the redacted ones."""
+
+
+class Edit(NamedTuple):
+    """Replaces `remove` in `line` with `add`. A pure addition goes `after` or `before` that text of the line instead.
+
+    line: None if the block is not in the file. block: the header of the block that the edit belongs in.
+    """
+
+    file: str
+    line: int | None
+    remove: str = ""
+    add: str = ""
+    after: str = ""
+    before: str = ""
+    block: str = ""
+
+
+class Goal(NamedTuple):
+    """`fates` has, for each of today's servers, what takes its place: nothing, itself, or itself and new servers."""
+
+    today: Config
+    wanted: Config
+    servers: list[Server]
+    fates: list[list[Server]]
+
+
+@dataclass
+class Step:
+    """A directive and its change. An added directive is not in the file yet."""
+
+    directive: Directive
+    original: Original
+    change: Change | None = None
+    is_added: bool = False
+
+    @property
+    def result(self) -> list[Words]:
+        """What the file has afterwards, in the user's words."""
+        return self.change(self.original.words) if self.change else [self.original.words]
+
+    @property
+    def is_changed(self) -> bool:
+        """Whether the file needs an edit."""
+        return self.is_added or [list(words) for words in self.result] != [list(self.original.words)]
+
+
+class Plan:
+    """The directives of an upstream, with the changes that a product's writer asks for."""
+
+    def __init__(self, directives: Sequence[Directive], originals: Sequence[Original], key: Callable[[Words], str]) -> None:
+        self.steps = [Step(directive, original) for directive, original in zip(directives, originals, strict=True)]
+        self.notes: list[Phrase] = []
+        self._key = key
+
+    def find(self, *keys: str) -> list[Step]:
+        """The file's directives with one of these keys."""
+        return [step for step in self.steps if not step.is_added and self._key(step.directive.words) in keys]
+
+    def add(self, scope: Scope, words: Words) -> None:
+        """Add a directive to the block of `scope`."""
+        self.steps.append(Step(Directive(scope=scope, words=list(words)), Original(words, ""), is_added=True))
+
+    def remove(self, *keys: str) -> None:
+        """Remove the directives with these keys."""
+        for step in self.find(*keys):
+            step.change = lambda _: []
+
+    def set(self, scope: Scope, *words: object) -> None:
+        """Replace the directive in `scope`, or add it there. An inherited one stays, since other upstreams may rely on it."""
+        texts = [str(word) for word in words]
+        own = [step for step in self.find(self._key(texts)) if step.directive.scope == scope]
+        for step in own[:-1]:
+            step.change = lambda _: []
+        if own:
+            own[-1].change = lambda _: [texts]
+        else:
+            self.add(scope, texts)
+
+    def directives(self) -> list[Directive]:
+        """The redacted directives after the changes."""
+        return [step.directive.model_copy(update={"words": list(words)}) for step in self.steps
+                for words in (step.change(step.directive.words) if step.change else [step.directive.words])]
+
+    def header(self, scope: Scope, *keys: str) -> Step | None:
+        """The line that opens the block of `scope`."""
+        return next((step for step in self.find(*keys) if step.directive.scope == scope), None)
+
+
+def line_edits(steps: Sequence[Step], text: Callable[[Words], str], header: Callable[[Scope], Step | None]) -> Iterator[Edit]:
+    """Edits for a syntax with one directive per line or statement."""
+    additions: dict[Scope, list[str]] = {}
+    for step in (step for step in steps if step.is_changed):
+        lines, old, opening = [text(words) for words in step.result], step.original, header(step.directive.scope)
+        block = opening.original.text if opening and step.directive.scope != "inherited" else ""
+        if step.is_added:
+            additions.setdefault(step.directive.scope, []).extend(lines)
+        elif lines[:1] == [text(old.words)]:
+            yield Edit(old.file, step.directive.line, add="\n".join(lines[1:]), after=old.text, block=block)
+        else:
+            yield Edit(old.file, step.directive.line, old.text, "\n".join(lines), block=block)
+    for scope, lines in additions.items():
+        yield addition("\n".join(lines), header(scope), is_before=scope == "inherited")
+
+
+def addition(text: str, header: Step | None, is_before: bool = False) -> Edit:
+    """An addition at the top of the block that `header` opens, or in front of that block."""
+    if header is None:
+        return Edit("", None, add=text)
+    edit = Edit(header.original.file, header.directive.line, add=text)
+    return edit._replace(before=header.original.text) if is_before else edit._replace(after=header.original.text)
+
+
+def with_assignments(words: Words, values: dict[str, object], start: int = 2) -> list[str]:
+    """`words` with parameters of the form `name=value` replaced. True gives a flag, and None or False removes the parameter."""
+    rest, result = dict(values), list(words[:start])
+    for word in words[start:]:
+        name = word.strip("\"'").partition("=")[0].lower()
+        result += _assignment(name, rest.pop(name, None)) if name in values else [word]
+    return result + [word for name, value in rest.items() for word in _assignment(name, value)]
+
+
+def time_text(ms: float) -> str:
+    """A time in the syntax that NGINX and HAProxy share."""
+    whole = max(round(ms), 1) if ms else 0
+    return f"{whole // 1000}s" if whole % 1000 == 0 else f"{whole}ms"
+
+
+def _assignment(name: str, value: object) -> list[str]:
+    return [] if value is None or value is False else [name] if value is True else [f"{name}={value}"]

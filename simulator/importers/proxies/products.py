@@ -1,0 +1,60 @@
+"""The supported proxies, each as the functions that read and write its configuration."""
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import NamedTuple, Protocol
+
+from simulator.importers.proxies.derivation import MAX_COUNT, Derived, Json
+from simulator.importers.proxies.envoy import options as envoy_options
+from simulator.importers.proxies.envoy import selection as envoy_selection
+from simulator.importers.proxies.envoy import vocabulary as envoy_vocabulary
+from simulator.importers.proxies.envoy import writing as envoy_writing
+from simulator.importers.proxies.haproxy import options as haproxy_options
+from simulator.importers.proxies.haproxy import selection as haproxy_selection
+from simulator.importers.proxies.haproxy import vocabulary as haproxy_vocabulary
+from simulator.importers.proxies.haproxy import writing as haproxy_writing
+from simulator.importers.proxies.nginx import options as nginx_options
+from simulator.importers.proxies.nginx import selection as nginx_selection
+from simulator.importers.proxies.nginx import vocabulary as nginx_vocabulary
+from simulator.importers.proxies.nginx import writing as nginx_writing
+from simulator.importers.proxies.plan import Edit, Goal, Plan
+from simulator.importers.proxies.selection import Original, Selection, Words
+from simulator.scenarios.proxy_origin import Directive, ProductKey
+
+
+class Configuration(Protocol):
+    """A parsed file."""
+
+    def names(self) -> list[str]:
+        """Its upstreams. Raises Mistake if it has none."""
+
+    def select(self, wanted: str | None) -> Selection:
+        """What applies to one upstream. Raises Mistake if the user has to choose."""
+
+
+class Product(NamedTuple):
+    """`strategies` are those that a comparison offers, by directive. `example` stands in for a line that was not stored."""
+
+    name: str
+    max_weight: int
+    strategies: dict[str, Json]
+    parse: Callable[[str, Path | None], Configuration]
+    key: Callable[[Words], str]
+    derive: Callable[[Sequence[Directive], int], Derived]
+    write: Callable[[Plan, Goal], bool]
+    example: Callable[[Words, int], Original]
+    edits: Callable[[Plan], list[Edit]]
+
+
+_NGINX = {title: nginx_options.strategy_of(title.split()) for title in ("round robin", "least_conn", "random two least_conn", "random")}
+_HAPROXY = {f"balance {name}": haproxy_options.strategy_of(["balance", name]) for name in ("roundrobin", "leastconn", "random(2)", "random(1)")}
+_ENVOY: dict[str, Json] = {f"lb_policy: {name}": {"name": envoy_options.STRATEGIES[name]} for name in ("ROUND_ROBIN", "LEAST_REQUEST", "RANDOM")}
+
+PRODUCTS: dict[ProductKey, Product] = {
+    "nginx": Product("NGINX", MAX_COUNT, _NGINX, nginx_selection.Configuration, nginx_vocabulary.key, nginx_options.derive,
+                     nginx_writing.write, nginx_writing.example, nginx_writing.edits),
+    "haproxy": Product("HAProxy", haproxy_options.MAX_WEIGHT, _HAPROXY, haproxy_selection.Configuration, haproxy_vocabulary.key,
+                       haproxy_options.derive, haproxy_writing.write, haproxy_writing.example, haproxy_writing.edits),
+    "envoy": Product("Envoy", MAX_COUNT, _ENVOY, envoy_selection.Configuration, envoy_vocabulary.key, envoy_options.derive,
+                     envoy_writing.write, envoy_writing.example, envoy_writing.edits),
+}

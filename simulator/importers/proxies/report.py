@@ -1,0 +1,104 @@
+"""The report on a configuration: each relevant directive as used, approximated or ignored."""
+
+from collections.abc import Callable, Iterable, Sequence
+from string import Formatter
+from typing import Generic, TypedDict, TypeVar
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.products import PRODUCTS
+from simulator.importers.proxies.reasons import REASONS, finding
+from simulator.importers.proxies.source import place_of
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_FINDINGS, Finding, ProxyOrigin
+
+Text = TypeVar("Text")
+MAX_WARNINGS = 12
+
+
+class Row(TypedDict, Generic[Text]):
+    """A directive. Equal ones share a row: `line` is the first of `lines`, and None for a default."""
+
+    directive: str
+    file: str
+    line: int | None
+    lines: list[int]
+    status: str
+    note: Text
+
+
+class Report(TypedDict, Generic[Text]):
+    """The report as JSON."""
+
+    product: str
+    product_name: str
+    upstream: str
+    servers: int
+    strategy: str
+    directives: list[Row[Text]]
+    warnings: list[Text]
+
+
+def condensed(findings: Iterable[Finding]) -> list[Finding]:
+    """One row for equal findings, in the order of the files, with defaults last. If there are too many, warnings are kept first."""
+    rows: dict[tuple[str, str, str, str], tuple[Finding, dict[int, None]]] = {}
+    for found in findings:
+        values = {name: value for name, value in found.values.items() if f"{{{name}}}" in REASONS[found.reason].template}
+        identity = (found.directive, found.file, found.reason, repr(values))
+        if identity not in rows:
+            rows[identity] = found.model_copy(update={"values": values}), {}
+        rows[identity][1].update(dict.fromkeys(found.lines))
+    merged = [found.model_copy(update={"lines": sorted(lines)[:MAX_DIRECTIVES]}) for found, lines in rows.values()]
+    if len(merged) > MAX_FINDINGS:
+        merged.sort(key=lambda found: (not REASONS[found.reason].warns, found.reason in ("server", "other_upstream", "same_route")))
+        merged[MAX_FINDINGS - 1:] = [finding("…", "truncated", count=len(merged) - MAX_FINDINGS + 1)]
+    return sorted(merged, key=lambda found: (not found.lines, found.file, found.lines[:1]))
+
+
+def note_of(found: Finding) -> Phrase:
+    """The explanation of a finding. A scenario may come from anywhere, so its reason and values may be unknown or missing."""
+    template = REASONS.get(found.reason, REASONS["unknown"]).template
+    return Phrase(template, **{name: found.values.get(name, "?") for _, name, _, _ in Formatter().parse(template) if name})
+
+
+def warnings_in(findings: Sequence[Finding]) -> list[Phrase]:
+    """The findings that belong beside the results."""
+    warnings = []
+    for found in (found for found in findings if found.reason in REASONS and REASONS[found.reason].warns):
+        note = note_of(found)
+        warnings.append(Phrase(N_("{place}, {directive}: {note}"), place=place_of(found.file, found.lines[0]), directive=found.directive,
+                               note=note) if found.lines else note)
+    if len(warnings) > MAX_WARNINGS:
+        warnings[MAX_WARNINGS - 1:] = [Phrase(N_("The configuration report has {count} more warnings."), count=len(warnings) - MAX_WARNINGS + 1)]
+    return warnings
+
+
+def warnings_of(document: ScenarioDocument) -> list[Phrase]:
+    """The warnings about the configuration that a scenario was made from."""
+    return warnings_in(document.proxy.report) if document.proxy else []
+
+
+def report_of(document: ScenarioDocument, render: Callable[[Phrase], Text]) -> Report[Text] | None:
+    """The report that a scenario keeps; None if it was not made from a configuration."""
+    return report_on(document.proxy, render) if document.proxy else None
+
+
+def report_on(origin: ProxyOrigin, render: Callable[[Phrase], Text]) -> Report[Text]:
+    """The report with its sentences rendered."""
+    rows: list[Row[Text]] = [{"directive": found.directive, "file": found.file, "line": found.lines[0] if found.lines else None,
+                              "lines": found.lines, "status": found.status, "note": render(note_of(found))} for found in origin.report]
+    return {"product": origin.product, "product_name": PRODUCTS[origin.product].name, "upstream": origin.upstream,
+            "servers": origin.servers, "strategy": origin.strategy, "directives": rows,
+            "warnings": [render(warning) for warning in warnings_in(origin.report)]}
+
+
+def report_text(report: Report[str]) -> list[str]:
+    """The report as lines for a terminal."""
+    def place(row: Row[str]) -> str:
+        lines = row["lines"]
+        span = "-" if not lines else str(lines[0]) if len(lines) == 1 else f"{lines[0]}..{lines[-1]}"
+        return f"{row['file']}:{span}" if row["file"] else span
+
+    width = max((len(place(row)) for row in report["directives"]), default=0)
+    return [f"{place(row):>{width}}  {row['status']:<12}  {row['directive']}{' (x' + str(len(row['lines'])) + ')' if row['lines'][1:] else ''}"
+            f"  # {row['note']}" for row in report["directives"]]

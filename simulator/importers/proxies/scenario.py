@@ -1,0 +1,170 @@
+"""Lays a proxy's setup over a scenario: the file decides how requests are balanced, the scenario what is asked of which machines."""
+
+import json
+import re
+from collections.abc import Mapping
+from itertools import groupby
+
+from pydantic import JsonValue
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.derivation import Derived, Json, Server, first_choice, nested
+from simulator.importers.proxies.products import PRODUCTS
+from simulator.importers.proxies.reasons import finding
+from simulator.importers.proxies.setup import ProxySetup
+from simulator.scenarios.checked import checked, loaded
+from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import Finding
+from simulator.scenarios.recordings.recording import Recording
+from simulator.systems.load_balancer.config import Config, ServerGroup
+from simulator.systems.load_balancer.config.presets import PRESETS
+from simulator.systems.load_balancer.strategies import strategies
+
+BALANCER_SIDE = ("strategy", "balancers", "retries", "hedging", "health", "outliers", "passive", "queue", "panic_share", "slow_start",
+                 "breakers", "rate_limit", "drain_limit_ms", "detection_ms", "equal_weights", "first_backup_only", "recorded_sources")
+"""The options that a configuration replaces. Those that it does not set are off."""
+
+EXAMPLE_SERVERS, EXAMPLE_LOAD, EXAMPLE_WORK_MS = 10, 0.7, 100
+MAX_LANES = 4
+_MAX_GROUPS = 100
+_PATH_HASHES = ("nginx_uri", "nginx_path", "haproxy_uri", "haproxy_uri_whole")
+
+
+def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: Recording | None = None) -> Json:
+    """A scenario for `parse` with the balancer side of `setup`. Without a scenario, the traffic is an example.
+
+    recording: the one that the scenario replays, if any. Only then can the hashes of its client addresses be used.
+    """
+    document = parse(dict(scenario) if scenario is not None else _example(setup))
+    old = document.options
+    if not isinstance(old, Config):
+        raise Mistake("scenario", Phrase(N_("A proxy configuration applies only to load balancer scenarios, not to {system}."),
+                                         system=document.system))
+    derived = setup.derive(old.sources.population)
+    findings = [finding("traffic", "example_traffic")] if scenario is None else []
+    config: Json = {name: value for name, value in document.config.items() if name not in BALANCER_SIDE} | nested(derived.options)
+    config["servers"] = _groups(old, derived.servers, findings)
+    config["timeout_ms"] = _timeout(document, old, derived)
+    config["zones"] = old.zones.model_dump() | {"routing": "any"}
+    _fit_traffic(config, old, derived, recording, findings)
+    new = config_of(config)
+    actions = _actions(document, new, findings)
+    canonical = new.model_dump(mode="json")
+    options = {name: value for name, value in canonical.items() if name in (*BALANCER_SIDE, "servers", "timeout_ms")}
+    return bare(document.document()) | {"config": canonical, "actions": actions, "compare": _lanes(setup, derived, new),
+                                        "proxy": setup.origin(derived, options, findings).model_dump(mode="json")}
+
+
+def config_of(options: Mapping[str, object]) -> Config:
+    """Load balancer options, validated. Raises Mistake."""
+    config = checked(Config, loaded(dict(options)), "config")
+    assert isinstance(config, Config)
+    return config
+
+
+def _example(setup: ProxySetup) -> Json:
+    """Capacities are taken to be in proportion to the weights, so that a weighted upstream is evenly loaded."""
+    servers = setup.derive().servers or [Server()] * EXAMPLE_SERVERS
+    active = [server for server in servers if not server.backup and not server.disabled] or servers
+    mean_weight = sum(server.weight for server in active) / len(active)
+    groups: list[JsonValue] = [{"count": len(list(run)), "speed": min(max(round(weight / mean_weight, 4), 0.001), 1000)}
+                               for weight, run in groupby(server.weight for server in servers)]
+    _check_groups(len(groups))
+    name = PRODUCTS[setup.product].name
+    return {"format": FORMAT, "system": "load_balancer", "title": {"en": f"{name} configuration", "zh-hans": f"{name} 配置"},
+            "duration_s": 120, "warm_up_s": 10,
+            "config": {"arrivals": {"law": "poisson", "rate_per_s": round(EXAMPLE_LOAD * len(active) * 1000 / EXAMPLE_WORK_MS, 3)},
+                       "service": {"law": "exponential", "mean_ms": EXAMPLE_WORK_MS}, "servers": groups,
+                       "sources": {"population": 10_000}}}
+
+
+def _check_groups(count: int) -> None:
+    if count > _MAX_GROUPS:
+        sentence = N_("The servers form {count} groups of equal neighbours; the limit is {most}. Sort them by weight.")
+        raise Mistake("file", Phrase(sentence, count=count, most=_MAX_GROUPS), status=413)
+
+
+def _groups(old: Config, servers: list[Server], findings: list[Finding]) -> list[JsonValue]:
+    """Servers are matched in order. Groups of the scenario stay apart where slowdowns or request classes depend on them."""
+    has_routing = any(request_class.group for request_class in old.classes)
+    machines = [(json.dumps(group.model_dump(mode="json", exclude={"count", *Server._fields})),
+                 index if has_routing or group.slowness.every_s else -1) for index, group in enumerate(old.servers) for _ in range(group.count)]
+    servers = servers or [Server()] * len(machines)
+    if len(servers) != len(machines):
+        reason = "more_servers" if len(servers) > len(machines) else "fewer_servers"
+        findings.append(finding("servers", reason, file=len(servers), scenario=len(machines)))
+    pairs = [(machines[min(index, len(machines) - 1)], server) for index, server in enumerate(servers)]
+    groups: list[JsonValue] = [json.loads(capacity) | {"count": len(list(run))} | _settings(server)
+                               for ((capacity, _), server), run in groupby(pairs)]
+    _check_groups(len(groups))
+    return groups
+
+
+def _settings(server: Server) -> Json:
+    return {name: value for name, value in server._asdict().items() if value != Server._field_defaults[name]}
+
+
+def _timeout(document: ScenarioDocument, old: Config, derived: Derived) -> float | None:
+    """The client's timeout belongs to the traffic and stays, unless a preset or an earlier configuration put it there."""
+    earlier = [preset.config for preset in PRESETS if preset.config["panic_share"] == old.panic_share]
+    if document.proxy and document.proxy.product == "envoy":
+        earlier.append(document.proxy.options)
+    own = None if any(options.get("timeout_ms") == old.timeout_ms for options in earlier) else old.timeout_ms
+    return min((limit for limit in (own, derived.options.get("timeout_ms")) if isinstance(limit, int | float)), default=None)
+
+
+def _fit_traffic(config: Json, old: Config, derived: Derived, recording: Recording | None, findings: list[Finding]) -> None:
+    """Resolve what the scenario's traffic and the proxy's options cannot do together."""
+    is_replay = old.arrivals.law == "recorded"
+    has_keys = derived.hash is not None and recording is not None and recording.hashed is not None
+    config["recorded_sources"] = is_replay and (has_keys or derived.hash in _PATH_HASHES or bool(config.get("recorded_sources")))
+    strategy, retries = config["strategy"], config.get("retries")
+    name = str(strategy["name"]) if isinstance(strategy, dict) else ""
+    if ("hash" in name or name == "maglev") and not config["recorded_sources"] and not old.sources.population:
+        findings.append(finding("sources.population", "no_clients"))
+    if old.retries.retrier == "client" and old.retries.retries:
+        findings.append(finding("retries.retrier", "client_retries"))
+    if old.fan_out > 1 and isinstance(retries, dict):
+        findings.append(finding("fan_out", "fan_out"))
+        config["retries"] = {}
+    if any(request_class.group for request_class in old.classes):
+        groups = config["servers"] if isinstance(config["servers"], list) else []
+        if strategies()[name].build or [ServerGroup.model_validate(group).count for group in groups] != [group.count for group in old.servers]:
+            findings.append(finding("classes", "groups_dropped"))
+            config["classes"] = [request_class.model_dump(mode="json") | {"group": None} for request_class in old.classes]
+
+
+def _actions(document: ScenarioDocument, new: Config, findings: list[Finding]) -> list[JsonValue]:
+    """Actions keep their targets. Servers that actions add are numbered after the others, so those targets move."""
+    old = document.options
+    assert isinstance(old, Config)
+    before, after = (sum(group.count for group in config.servers) for config in (old, new))
+    kept: list[JsonValue] = []
+    for action in document.actions:
+        target = re.fullmatch(r"(server|balancer)-([0-9]+)", action.target)
+        role, index = (target[1], int(target[2])) if target else ("", 0)
+        if role == "server" and index >= before:
+            kept.append(action.model_dump() | {"target": f"server-{index - before + after}"})
+        elif index < {"server": after, "balancer": new.balancers.count}.get(role, 1):
+            kept.append(action.model_dump())
+    if len(kept) < len(document.actions):
+        findings.append(finding("actions", "actions_dropped", count=len(document.actions) - len(kept)))
+    return kept
+
+
+def _lanes(setup: ProxySetup, derived: Derived, config: Config) -> list[JsonValue]:
+    """Today's strategy, then the product's others. Sticky sessions stay in all lanes where the product can write that."""
+    today = config.strategy.model_dump(mode="json")
+    lanes: dict[str, Json] = {derived.strategy: today}
+    keeps_cookies = today["name"] == "sticky_cookie" and setup.product == "haproxy"
+    for title, strategy in PRODUCTS[setup.product].strategies.items():
+        wanted: Json = {"name": "sticky_cookie", "first": first_choice(strategy)} if keeps_cookies else strategy
+        whole = config_of({"strategy": wanted}).strategy.model_dump(mode="json")
+        is_refused = setup.product == "nginx" and title.startswith("random") and any(server.backup for server in derived.servers)
+        is_refused |= keeps_cookies and title == "balance random(2)"  # a client's first request cannot be simulated with two draws
+        if whole not in lanes.values() and title not in lanes and not is_refused:
+            lanes[title] = whole
+    titles: list[JsonValue] = [{"en": f"{derived.strategy} (current)", "zh-hans": f"{derived.strategy}（当前）"}, *list(lanes)[1:]]
+    compare: list[JsonValue] = [{"title": title, "config": {"strategy": strategy}} for title, strategy in zip(titles, lanes.values(), strict=True)]
+    return compare[:MAX_LANES]

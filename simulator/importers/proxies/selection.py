@@ -1,0 +1,72 @@
+"""The part of a configuration that concerns one upstream, and how that upstream is chosen."""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.importers.diagram.common import shortened
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import MAX_DIRECTIVES, MAX_WORDS, Directive, Finding, Scope
+from simulator.systems.load_balancer.config import SERVERS_AT_MOST
+
+Words = Sequence[str]
+_NAMES_LISTED = 30
+
+
+class Original(NamedTuple):
+    """A directive as the user wrote it. It is shown to that user, and never stored."""
+
+    words: Words
+    text: str
+    file: str = ""
+
+
+@dataclass
+class Selection:
+    """The directives that apply to an upstream, outer blocks first, and the findings about what was left out.
+
+    originals: one for each directive. addresses: one for each server, as written. logged_as: the same, as the access log has them.
+    """
+
+    name: str
+    label: str = ""
+    directives: list[Directive] = field(default_factory=list)
+    originals: list[Original] = field(default_factory=list)
+    findings: list[Finding] = field(default_factory=list)
+    addresses: list[str] = field(default_factory=list)
+    logged_as: list[str] = field(default_factory=list)
+
+    def add(self, scope: Scope, words: Words, place: tuple[str, int], original: Original) -> None:
+        """Append a directive. `words` must be redacted already; `place` is the file's label and the line."""
+        if len(self.directives) == MAX_DIRECTIVES or len(words) > MAX_WORDS:
+            sentence = N_("The upstream has too many settings: the limit is {most:,} directives of {words} words each.")
+            raise Mistake("file", Phrase(sentence, most=MAX_DIRECTIVES, words=MAX_WORDS), status=413)
+        self.directives.append(Directive(scope=scope, words=list(words), file=place[0], line=place[1]))
+        self.originals.append(original)
+
+    def add_server(self, address: str, logged_as: str) -> None:
+        """Count a server."""
+        check_server_count(len(self.addresses) + 1)
+        self.addresses.append(address)
+        self.logged_as.append(logged_as)
+
+
+def check_server_count(count: int) -> None:
+    """Raise Mistake (413) for more servers than can be simulated."""
+    if count > SERVERS_AT_MOST:
+        raise Mistake("file", N_("The total number of servers is limited to 1,000."), status=413)
+
+
+def choose(names: Sequence[str], wanted: str | None, likely: Collection[str] = ()) -> str:
+    """The upstream that the user named, or the only one, or the only `likely` one. Otherwise Mistake lists the choices."""
+    listed = ", ".join(map(shortened, names[:_NAMES_LISTED])) + (", …" if len(names) > _NAMES_LISTED else "")
+    if wanted:
+        matches = [wanted] if wanted in names else [name for name in names if name.lower() == wanted.strip().lower()]
+        if len(matches) != 1:
+            raise Mistake("upstream", Phrase(N_("The configuration has no such upstream. Choose one of: {names}."), names=listed))
+        return matches[0]
+    candidates = [name for name in names if name in likely] or names
+    if len(candidates) > 1:
+        raise Mistake("upstream", Phrase(N_("The configuration has several upstreams. Choose one of: {names}."), names=listed))
+    return candidates[0]

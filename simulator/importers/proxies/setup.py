@@ -1,0 +1,88 @@
+"""A proxy's setup for one upstream, read from its configuration file."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import BinaryIO
+
+from simulator.engine.words import N_
+from simulator.importers.proxies.derivation import Derived, Json
+from simulator.importers.proxies.nginx.selection import server_hash
+from simulator.importers.proxies.products import PRODUCTS, Configuration
+from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
+from simulator.importers.proxies.selection import Selection
+from simulator.importers.proxies.source import product_in, text_of
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import Finding, ProductKey, ProxyOrigin
+from simulator.scenarios.recordings.current import CurrentSetup
+
+
+@dataclass(frozen=True, repr=False)
+class ProxySetup:
+    """It holds the user's own lines and addresses, so only `origin` may be stored."""
+
+    product: ProductKey
+    selection: Selection
+
+    @property
+    def upstream(self) -> str:
+        """The name of the upstream, backend or cluster, as the file has it."""
+        return self.selection.name
+
+    @property
+    def warnings(self) -> list[Phrase]:
+        """What is not simulated and may matter. A scenario has more: see `warnings_of`."""
+        return warnings_in(self.origin(self.derive()).report)
+
+    def derive(self, clients: int = 0) -> Derived:
+        """The options for a scenario with so many sources."""
+        derived = PRODUCTS[self.product].derive(self.selection.directives, clients)
+        strategy = derived.options["strategy"]
+        if isinstance(strategy, dict) and strategy.get("method") == "consistent":
+            strategy["server_hashes"] = " ".join(map(server_hash, self.selection.addresses))
+        return derived
+
+    def origin(self, derived: Derived, options: Json | None = None, findings: Iterable[Finding] = ()) -> ProxyOrigin:
+        """What a scenario keeps."""
+        return ProxyOrigin(product=self.product, upstream=self.selection.label, servers=len(derived.servers), strategy=derived.strategy,
+                           directives=self.selection.directives, options=options or {},
+                           report=condensed([*self.selection.findings, *derived.findings, *findings]))
+
+    def report(self, render: Callable[[Phrase], Text]) -> Report[Text]:
+        """Each relevant directive as used, approximated or ignored."""
+        return report_on(self.origin(self.derive()), render)
+
+    def current(self) -> CurrentSetup:
+        """What the configuration says about the setup that wrote a log: the servers that get requests while all are healthy."""
+        derived = self.derive()
+        servers = list(zip(derived.servers, self.selection.logged_as, strict=True))
+        strategy = derived.options["strategy"]
+        return CurrentSetup(servers=len(servers) or None, strategy=str(strategy["name"]) if isinstance(strategy, dict) else None,
+                            weights=tuple(0.0 if server.backup or server.disabled else float(server.weight) for server, _ in servers),
+                            addresses=tuple(address for _, address in servers), hash=derived.hash)
+
+
+def read(file: BinaryIO, filename: str, upstream: str | None = None, include_root: Path | None = None) -> ProxySetup:
+    """Read a configuration. Mistake has the field "upstream" if the user must choose one, otherwise "file".
+
+    include_root: the folder below which NGINX's includes are read. With None, as for uploads, the disk is never touched.
+    The product is recognised by the content, not by `filename`.
+    """
+    product, configuration = _parsed(file, include_root)
+    setup = ProxySetup(product, configuration.select(upstream))
+    if product != "envoy" and not setup.selection.addresses:
+        raise Mistake("file", N_("The upstream has no servers. If they are in an included file, use the output of nginx -T."))
+    return setup
+
+
+def upstreams(file: BinaryIO, filename: str, include_root: Path | None = None) -> list[str]:
+    """The names that `read` accepts as `upstream`. They may be host names, so they are not to be stored."""
+    return _parsed(file, include_root)[1].names()
+
+
+def _parsed(file: BinaryIO, include_root: Path | None) -> tuple[ProductKey, Configuration]:
+    text = text_of(file)
+    product = product_in(text)
+    if product is None:
+        raise Mistake("file", N_("This is not a configuration of NGINX, HAProxy or Envoy: it has no upstream, backend or cluster."))
+    return product, PRODUCTS[product].parse(text, include_root)

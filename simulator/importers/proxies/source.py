@@ -1,0 +1,69 @@
+"""Reads a configuration file as text, within limits, and recognises the product by the content."""
+
+import re
+from typing import BinaryIO
+
+from simulator.engine.words import N_
+from simulator.importers.diagram.common import storable
+from simulator.importers.logs.lines import Limits, decoded
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.proxy_origin import ProductKey
+
+MAX_BYTES = 2 << 20
+LIMITS = Limits(max_bytes=MAX_BYTES, max_text_bytes=MAX_BYTES, max_ratio=2000)
+HEAD_LENGTH = 1 << 18
+
+_FENCE = re.compile(r"^```.*$", re.M)
+_COMMENT = re.compile(r"^[ \t]*#.*$", re.M)
+_SIGNS: dict[ProductKey, re.Pattern[str]] = {
+    "envoy": re.compile(r"""(?:^|[{,])[ \t-]{0,80}["']?(?:static_?resources|dynamic_?resources|load_?assignment|lb_?policy|lb_?endpoints
+        |filter_?chains)["']?[ \t]*:|type\.googleapis\.com/envoy\.(?:admin|api|config\.(?:cluster|listener))""", re.M | re.I | re.X),
+    "nginx": re.compile(r"""(?:^|[;{}])[ \t]{0,80}(?:upstream\s+[^\s{};]{1,200}\s*\{|(?:http|stream|events|server)\s*\{(?!\{)
+        |location\s[^{};\n]{1,300}\{|(?:proxy|fastcgi|uwsgi|scgi|grpc)_pass\s+[^\s;]{1,500}\s*;|worker_processes\s+\w+\s*;)""",
+                        re.M | re.I | re.X),
+    "haproxy": re.compile(r"""^[ \t]*(?:global|defaults(?:[ \t]+[\w.:-]+)?|(?:frontend|backend|listen)[ \t]+[\w."${}-][^\s;]*
+        (?:[ \t]+from[ \t]+\S+|[ \t]+[^\s;]*:\d+)?)[ \t]*(?:\#.*)?$""", re.M | re.I | re.X),
+}
+_COMPOSE = re.compile(r"^services[ \t]*:", re.M)
+
+
+def text_of(file: BinaryIO) -> str:
+    """The whole file with Unix line ends. Raises Mistake for a binary or oversized file."""
+    not_text = N_("This is not a text file. Use nginx.conf, haproxy.cfg or an Envoy configuration in YAML or JSON.")
+    return _tidied("".join(decoded(file, LIMITS, not_text)))
+
+
+def product_in(text: str) -> ProductKey | None:
+    """The product whose syntax occurs first in `text`."""
+    code = _COMMENT.sub("", text)
+    if _COMPOSE.search(code):  # it may embed a configuration
+        return None
+    starts = {product: found.start() for product, sign in _SIGNS.items() if (found := sign.search(code))}
+    return min(starts, key=starts.__getitem__, default=None)
+
+
+def product_of(file: BinaryIO, filename: str = "") -> ProductKey | None:
+    """Classify a file by its first bytes and rewind it. None for anything else, such as a log. The name is not needed."""
+    try:
+        head = _tidied(next(decoded(file, Limits()), "")[:HEAD_LENGTH])
+    except Mistake:
+        return None
+    finally:
+        file.seek(0)
+    return product_in(head)
+
+
+def syntax_error(file: str, line: int, cause: str) -> Mistake:
+    """An error at a line. It never quotes the line, which may hold a secret."""
+    return Mistake("file", Phrase(N_("{place}: {cause}"), place=place_of(file, line), cause=Phrase(cause)))
+
+
+def place_of(file: str, line: int) -> Phrase:
+    """A line of the main file or of an included file."""
+    return Phrase(N_("{file}, line {line}"), file=file, line=line) if file else Phrase(N_("Line {line}"), line=line)
+
+
+def _tidied(text: str) -> str:
+    """Undo what editors and web pages do to a pasted file. Line numbers stay the same."""
+    text = storable(text).replace("\r\n", "\n").replace("\r", "\n").replace("\xa0", " ").replace("\u3000", " ")
+    return _FENCE.sub("", re.sub("[\ufeff\u200b\x1a]", "", text))

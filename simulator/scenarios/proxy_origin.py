@@ -1,0 +1,51 @@
+"""What a scenario keeps of the proxy configuration that it was made from: no secrets, host names or addresses."""
+
+from typing import Annotated, Literal
+
+from pydantic import Field, JsonValue
+
+from simulator.scenarios.content import Part
+
+MAX_DIRECTIVES = 1500
+MAX_FINDINGS = 300
+MAX_WORDS = 40
+
+ProductKey = Literal["nginx", "haproxy", "envoy"]
+Scope = Literal["process", "inherited", "route", "pool"]
+"""Where a directive is: the global settings, a block that others share, the location or frontend, or the upstream or backend."""
+
+Status = Literal["used", "approximated", "ignored"]
+Word = Annotated[str, Field(min_length=1, max_length=200)]
+LineNumber = Annotated[int, Field(ge=1, le=100_000_000)]
+
+
+class Directive(Part):
+    """A directive, reduced to keywords and numbers. `file` is empty for the main file."""
+
+    scope: Scope
+    words: list[Word] = Field(min_length=1, max_length=MAX_WORDS)
+    file: str = Field(default="", max_length=100)
+    line: LineNumber = 1
+
+
+class Finding(Part):
+    """A row of the report. `reason` names its explanation, and `values` fill that in. A default has no lines."""
+
+    directive: str = Field(max_length=200)
+    file: str = Field(default="", max_length=100)
+    lines: list[LineNumber] = Field(default_factory=list, max_length=MAX_DIRECTIVES)
+    status: Status
+    reason: str = Field(max_length=40)
+    values: dict[str, int | Word] = Field(default_factory=dict, max_length=4)
+
+
+class ProxyOrigin(Part):
+    """`options` are the load balancer options that `directives` gave, and the servers: the setup that changes are measured from."""
+
+    product: ProductKey
+    upstream: str = Field(max_length=40)
+    servers: int = Field(ge=0, le=1000)
+    strategy: str = Field(max_length=150)
+    directives: list[Directive] = Field(max_length=MAX_DIRECTIVES)
+    report: list[Finding] = Field(max_length=MAX_FINDINGS)
+    options: dict[str, JsonValue]
