@@ -31,8 +31,9 @@ class OmittingModel(BaseModel):
 
 
 def _omitted(field: FieldInfo, value: object) -> bool:
-    if isinstance(field.json_schema_extra, dict) and field.json_schema_extra.get("only_set"):
-        return not value
+    extra = field.json_schema_extra if isinstance(field.json_schema_extra, dict) else {}
+    if extra.get("only_set"):
+        return value == field.default if extra.get("omit_default") else not value
     return any(marker.condition(value) for marker in field.metadata if isinstance(marker, ExcludeIf))
 
 

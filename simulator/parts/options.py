@@ -1,6 +1,7 @@
 """How an option is declared: bounds, unit and the source of its default, in one call; and what all systems of actors share."""
 
 import operator
+from functools import partial
 from typing import Annotated, Any, Literal, Union
 
 from pydantic import ConfigDict, Field, field_validator
@@ -23,16 +24,21 @@ class Option(Model):
 
 
 def quantity(default: Any, title: str, unit: str = "", *, about: str = "", source: str = CHOSEN,
-             labels: dict[str, str] | None = None, only_set: bool = False, advertised: int | None = None, **bounds) -> Any:
+             labels: dict[str, str] | None = None, only_set: bool = False, advertised: int | None = None,
+             omit_default: bool = False, **bounds) -> Any:
     """A pydantic field with `title`, `about` as description, and `unit` and `source` in its JSON Schema.
 
     labels: what people read for each value of an enumeration. bounds: ge, gt, le, lt, as pydantic knows them.
     only_set: where it is not set, nothing of it is written, so that documents of earlier versions stay as they are.
+    omit_default: the same for an option whose default is not empty, or whose empty value has a meaning.
     advertised: the maximum that forms and messages name, where `le` was released and is more than runs within the default limits.
     """
     extra = {"unit": unit, "source": source} | ({"labels": labels} if labels else {}) | ({"only_set": True} if only_set else {})
     extra |= {"advertised": advertised} if advertised else {}
     bounds |= {"exclude_if": operator.not_} if only_set else {}
+    if omit_default:
+        extra |= {"only_set": True, "omit_default": True}
+        bounds |= {"exclude_if": partial(operator.eq, default)}
     emulated = [ExcludeIf(bounds.pop("exclude_if"))] if "exclude_if" in bounds and not NATIVE else []
     field = Field(default, title=title, description=about or title, json_schema_extra=extra, **bounds)
     field.metadata += emulated

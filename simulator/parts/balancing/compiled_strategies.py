@@ -8,18 +8,19 @@ from typing import NamedTuple
 
 from simulator.engine import chance
 from simulator.parts import rendezvous
-from simulator.parts.balancing import distinct, hashing, outcomes, strategies
+from simulator.parts.balancing import distinct, hashing, outcomes, proxy_hashes, strategies, weighted_draw
 from simulator.parts.balancing.strategies import Strategy
 from simulator.parts.jit import random_numbers
 from simulator.parts.jit.compilation import Unit, address
 from simulator.parts.jit.inner import make_jitable
 from simulator.parts.jit.state_view import StateView, signature_of
 
-USED = (chance, random_numbers, distinct, hashing, outcomes, rendezvous, strategies)
+USED = (chance, random_numbers, distinct, hashing, outcomes, proxy_hashes, rendezvous, strategies, weighted_draw)
 """The modules that a strategy may use besides its own."""
 
 make_jitable(distinct.another, forceinline=True)
-for _function in (hashing.hashed, hashing.successor, rendezvous.score):
+for _function in (hashing.hashed, hashing.successor, rendezvous.score, proxy_hashes.hash_of, proxy_hashes.is_among, proxy_hashes.next_among,
+                  proxy_hashes.nearest_point, proxy_hashes.avalanche, weighted_draw.least_loaded, weighted_draw.was_drawn):
     make_jitable(_function)
 
 

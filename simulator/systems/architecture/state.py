@@ -233,7 +233,7 @@ def _balancing_arrays(program: Program, seed: int, nodes: Table[Node], users: in
     links = [_link(program, seed, *ends, options.get(ends) or diagram.Link()) for ends in program.links]
     params, load_aware = np.zeros((len(links), 16)), list[int]()
     for link_id, (link, strategy) in enumerate(zip(links, program.strategies, strict=True)):
-        values = strategy.params(program.strategy_options[link_id])
+        values = strategy.params(program.strategy_options[link_id])[:params.shape[1]]
         params[link_id, :len(values)] = values
         link.calls_observe, link.calls_served = strategy.learns, strategy.serves
         link.table_size = users if strategy.cookies else 0

@@ -47,6 +47,7 @@ from dataclasses import dataclass
 from functools import cache
 from importlib import import_module
 from pkgutil import iter_modules
+from typing import Literal
 
 from simulator.engine.words import N_
 
@@ -79,6 +80,8 @@ class Strategy:
     truthful: bool
     cookies: bool
     params: Callable
+    table_use: Literal["whole", "filtered", "fixed"] = "whole"
+    when_full: Literal["skip", "wait", "queue"] = "skip"
 
     @property
     def learns(self) -> bool:
@@ -102,13 +105,19 @@ def _note_nothing(server, now_ns, sojourn_ns, load, outcome, truth, memory, para
 def strategy(*, config: type, title: str, description: str, source: str,
              family: str = N_("Other"),
              observe: Callable = _observe_nothing, served: Callable = _note_nothing, build: Callable | None = None,
-             truthful: bool = False, cookies: bool = False, params: Callable = lambda config: ()) -> Callable:
+             truthful: bool = False, cookies: bool = False, params: Callable = lambda config: (),
+             table_use: Literal["whole", "filtered", "fixed"] = "whole", when_full: Literal["skip", "wait", "queue"] = "skip") -> Callable:
     """Register the decorated `pick` as the strategy named after its file.
 
     config: an Option with `name: Literal["<file>"]`; its title and description become the form's. family: the heading
     under which menus show it, beside those that decide in the same way; any text makes a group.
     params: from a config to the floats that its functions get, 16 at most. truthful: it looks into `truth`; so does
     whoever has a `served`. cookies: its `table` is what the sources carry.
+
+    A proxy can rule out servers for a single request: those that are full, have failed or were tried. table_use: "whole" if `pick` must
+    get the servers that `build` got, so the balancer replaces a choice that is ruled out; "filtered" if it gets only the remaining ones;
+    "fixed" if, besides, `build` gets all servers, whatever their health. when_full: with a proxy queue, whether full servers are
+    skipped, or can be chosen, after which the request waits for that server ("wait": affinity) or for any server ("queue").
     """
 
     def register(pick: Callable) -> Callable:
@@ -119,7 +128,7 @@ def strategy(*, config: type, title: str, description: str, source: str,
         config.__doc__ = description
         config.model_rebuild(force=True)
         _strategies[name] = Strategy(name, title, family, description, source, config, pick, observe, served,
-                                     build, truthful or served is not _note_nothing, cookies, params)
+                                     build, truthful or served is not _note_nothing, cookies, params, table_use, when_full)
         return pick
 
     return register

@@ -31,6 +31,7 @@ class BoundedRingHash(Ring):
     config=BoundedRingHash,
     title=N_("Bounded-load ring hash"),
     family=N_("Client affinity"),
+    when_full="wait",
     description=N_("Consistent hashing with bounded loads: a server that has reached its limit of in-flight requests is skipped. "
                    "Requests from very active clients spill over to other servers, while other clients stay on their usual server."),
     source=MIRROKNI,

@@ -38,6 +38,7 @@ def build(servers, weight, params, key):
     config=Maglev,
     title=N_("Maglev"),
     family=N_("Client affinity"),
+    when_full="wait",
     description=N_("Consistent hashing with a lookup table: the hash of the client address selects an entry. Servers take turns filling "
                    "the table, so their shares are nearly equal. When a server is added or removed, only a few clients move between "
                    "the other servers."),

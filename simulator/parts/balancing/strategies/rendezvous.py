@@ -17,6 +17,7 @@ class Rendezvous(Option):
     config=Rendezvous,
     title=N_("Rendezvous hash"),
     family=N_("Client affinity"),
+    when_full="wait",
     description=N_("Computes a weighted hash score for each client–server pair and picks the server with the highest score. Needs no "
                    "lookup table, and removing a server remaps only that server's clients. Scans all servers for every request."),
     source="D. Thaler, C. Ravishankar, Using name-based mappings to increase hit rates, IEEE/ACM ToN 6(1), 1998",

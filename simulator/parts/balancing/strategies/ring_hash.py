@@ -41,6 +41,7 @@ def build(servers, weight, params, key):
     config=RingHash,
     title=N_("Ring hash"),
     family=N_("Client affinity"),
+    when_full="wait",
     description=N_("Consistent hashing: each server has many virtual nodes on a ring, and a request goes to the first virtual node "
                    "after the hash of the client address. Adding or removing a server remaps only that server's share of the clients."),
     source=ENVOY,

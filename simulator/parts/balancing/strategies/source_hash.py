@@ -25,6 +25,7 @@ def build(servers, weight, params, key):
     config=SourceHash,
     title=N_("Source hash"),
     family=N_("Client affinity"),
+    when_full="wait",
     description=N_("Picks a server by taking the hash of the client address modulo the number of servers, adjusted for their weights. A "
                    "client always reaches the same server, but changing the number of servers remaps nearly all clients."),
     source="HAProxy 3.0, balance source with hash-type map-based (the default)",

@@ -52,6 +52,7 @@ def first_choice(k, servers, count, in_flight, shared, how, key):
     config=StickyCookie,
     title=N_("Sticky cookie"),
     family=N_("Client affinity"),
+    when_full="wait",
     description=N_("Sticky sessions: a cookie pins each client to the server that it was first assigned, as long as that server is "
                    "available. All balancers honour the cookie. This only matters if clients send more than one request; see “Number of "
                    "sources”."),
