@@ -38,6 +38,7 @@ class System:
     parse_estimate: the estimate of an earlier release, where `estimate` has grown since. Stored documents are parsed again, so `parse`
               refuses only what both find too large. None: the same as `estimate`.
     costs:    costs(config, duration_ns, inputs) -> Costs (engine/cost.py): memory and time that a run needs at least.
+    ignored_settings: ignored_settings(config) -> (sentence, values) for each setting that has no effect; users see them as warnings.
     node_count: node_count(config) -> about how many nodes there are, where that may be too many to list; None: there are few.
     left_out: what the model leaves out, a sentence each.
     presets:  options of the Config under a name, such as a product's defaults.
@@ -138,6 +139,7 @@ class System:
     parse_estimate: Callable | None = None
     costs: Callable | None = None
     node_count: Callable | None = None
+    ignored_settings: Callable | None = None
     cache: dict = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __repr__(self) -> str:

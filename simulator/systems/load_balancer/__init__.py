@@ -15,6 +15,7 @@ from simulator.engine.system import system
 from simulator.engine.words import N_
 from simulator.systems.load_balancer.actions import ACTIONS
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.config.ignored import ignored_settings
 from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.costs import costs
 from simulator.systems.load_balancer.measures import MEASURES
@@ -57,6 +58,7 @@ def settles(config: Config) -> bool:
     presets=PRESETS,
     estimate=estimate,
     costs=costs,
+    ignored_settings=ignored_settings,
     replicate=replicate,
     lose_servers=losing,
     settles=settles,
@@ -86,6 +88,8 @@ def settles(config: Config) -> bool:
         N_("Retries with backoff and retry budgets, hedged and tied requests, per-attempt timeouts."),
         N_("Outlier ejection by consecutive errors and by success rate, panic mode, slow start, circuit breakers, rate limits, load "
            "shedding."),
+        N_("NGINX and HAProxy: connection limits, the proxy's queue, backup servers, max_fails with its single probe, retries on the same "
+           "or an untried server, redispatch, TCP and HTTP checks, worker processes, and their hash functions and rings."),
         N_("Multiple balancers, each with its own counters and its own view of server health; zones and zone-aware routing."),
         N_("Layer 7 balancers (CPU queueing, TLS handshakes, keep-alive, compression), layer 4 balancers (pinned connections) and "
            "hardware appliances (throughput limits, a connection table, a standby); a response cache."),
@@ -98,6 +102,7 @@ def settles(config: Config) -> bool:
            "requests."),
         N_("Bandwidth limits and message loss: every message arrives after its network delay."),
         N_("The time needed to open upstream connections; a balancer forgetting which servers are healthy when it crashes."),
+        N_("Request methods in retries: NGINX does not retry a POST that it has already sent, but the model retries all requests alike."),
         N_("Context-switching overhead under processor sharing."),
     ),
 )

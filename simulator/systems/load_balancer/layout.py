@@ -15,7 +15,7 @@ CELLS = _record(
     "now sequence room events next_arrival arrival_sequence free_request free_rows "
     "in_system area on_the_way first_deadline timeout warm keep rows "
     "sojourn next_k latency_min latency_max last_deadline arrival_law service_law "
-    "base base_nominal drawn stale refresh watched changed deed deed_of retrying attempts retries hedges over_budget others reached",
+    "base base_nominal drawn stale refresh watched changed deed deed_of retrying attempts retries hedges over_budget others reached dispatching",
     "factor carry base_expected",
 )
 """The single numbers that change. room: so many events may pass before it asks for more, or says what changed; on_the_way: size of the heap;
@@ -28,13 +28,13 @@ for anew; watched: servers that are checked; changed: what can be seen of the se
 is to be written down (0: not); deed, deed_of: what an Action asks of which server; retrying: retries under way or
 waiting for their time; attempts, retries, hedges, over_budget: how many there were, and how many retries
 the budget forbade; others: requests sent that are no arrivals of the law, but of attacks; reached: stops behind it
-in this call; base_expected: how
+in this call; dispatching: a DISPATCH event is scheduled; base_expected: how
 many arrivals were to be expected until `base`, where the rate follows a curve."""
 
 RULES = _record(
     "timed ordered restless watchful pooled fronted observes watches guarded sheds cancels zoned cross serves truthful tables several balancers placement population "
     "tries retrier retry_on try_timeout backoff backoff_most concurrent_at_least hedges hedge_after "
-    "curved closed think_law fan_out kinds classes routed lookup_ttl",
+    "curved closed think_law fan_out kinds classes routed lookup_ttl selects narrows",
     "budget skew curve_repeat curve_each think",
     "arrivals_key service_key strategy_key source_key placement_key backoff_key stop_key episode_key members_key "
     "cancel_key think_key class_key",
@@ -47,6 +47,7 @@ sheds: servers may throw away what waits; cancels: when attempts are cancelled;
 zoned: zones matter for the choice; cross: how long from one zone to another;
 pooled: they have so many connections to each server;
 fronted: balancers do more than choose, or one has crashed;
+selects: the candidate servers depend on the request (kernel/selection.py); narrows: the strategy gets only those;
 several: a request may have more than one attempt, or an attempt a time limit;
 placement: how requests are spread over the balancers; population: of the sources (0: each request has its
 own); tries: attempts at most; retrier: who tries again; retry_on: a bit for each outcome; times in ns. curved: arrivals follow a curve, which repeats
@@ -62,7 +63,8 @@ REQUEST = _joined(
     _record("k sent at_balancer at_server start depart back done server outcome attempt answer balancer source kind "
             "stage next of open in_flight route picked connected", "demand"),
     _record("later earlier deadline_sequence left given_up ahead is_retry try_timer pending made settled sibling retry_timer hedge_timer "
-            "cancel cancelled priority gathered order left_child right epoch entry", "finish"),
+            "cancel cancelled priority gathered order left_child right epoch entry "
+            "tried_low tried_high stays_at stays_on_route avoids line queued_at queue_timer", "finish"),
 )
 """An attempt of a request in the system. answer: what it is coming back with; next: behind it in a queue
 or in the list of free rows; later, earlier: its neighbours in the list of deadlines; left: what remained of
@@ -78,7 +80,8 @@ crashed when it came there; entry: it has an entry of its own in the table of co
 has the answer it will pass on; cancel: the event
 at which its server hears that it need not begin; cancelled: it is to be thrown away there; sibling: the newest
 other attempt, and there the one before (-1: none); gathered: what the parts of a request that fans out have
-brought so far. A timer is the sequence number of its event, -1 where
+brought so far; tried_low .. avoids: where its retries go (kernel/retry_targets.py); line, queued_at: its place in the
+proxy's queues (kernel/proxy_queue.py). A timer is the sequence number of its event, -1 where
 there is none: an event of another number is void."""
 ROW = REQUEST.names[:15]
 """What is kept of an attempt that is over, in this order; -1 as `attempt`: only an error on its way, not kept."""
@@ -87,7 +90,7 @@ NODE = _joined(
     _record("state slots first free head tail queued limit served_to queue_area busy_area max_queue sent ok sojourn left waits_since",
             "stretch"),
     _record("discipline failed added removed known_down group stop_left stop_timer stops stopped collecting warm_timer warm_step "
-            "drain zone", "speed slow episode warm virtual"),
+            "drain zone backup disabled", "speed slow episode warm virtual"),
 )
 """A server. first: its first slot; free: idle slots; head, tail: of its queue; limit: of the queue (-1:
 none); group: of the Config, the first where it was added later; sent .. failed: requests that count; left: how many left it;
@@ -98,9 +101,10 @@ Action has paused it), and the time up to which `virtual`, its virtual time, is 
 that paused it left of a stop; stops: how many; stopped: for how long in all; collecting: it is stopped now; head: the
 root of its heap (-1: empty) where its order is not that of arrival."""
 
-GROUP = _record("discipline stop_law slowed episodes warm_every zone",
+GROUP = _record("discipline stop_law slowed episodes warm_every zone max_connections max_fails fail_timeout unchecked",
                 "stop_mean episode_mean episode_length share episode_factor warm_factor weight")
-"""A group of servers that are alike. weight: of each (0: its capacity); slowed: in an episode of slowness now; episodes: how many are over."""
+"""A group of servers that are alike. weight: of each (0: its capacity); slowed: in an episode of slowness now; episodes: how many are over;
+max_connections, max_fails: 0 for no limit; fail_timeout: in whole seconds."""
 
 KIND = _record("priority group route sent latency_min latency_max", "until demand")
 """A class of requests, or an attack. group: whose servers it is served by (-1: all); route: the number of that route (0: all servers); sent: requests that count; until:
@@ -117,10 +121,11 @@ the table of connections, ttl, capacity: of the cache (-1: no limit); connection
 of a request; keys: how many there are (0: no cache); keys_recorded: they are in `asked`; rates: ceilings, per s (0: none)."""
 
 FRONT = _record("state epoch inside entries made dropped lookups hits lookups_counted hits_counted worked filled failover_timer "
-                "newest oldest held announced pending", "packets connections handshakes")
+                "newest oldest held announced pending queued signalled", "packets connections handshakes")
 """A balancer. epoch: how often it crashed and forgot all; inside: attempts it works on or that wait for a core; entries: in
 its table of connections; made: new connections; worked: ns of all cores; packets .. handshakes: tokens, as of `filled`;
-newest, oldest, held: of its cache; announced: DNS and routers give it out; pending: attempts that wait for a connection."""
+newest, oldest, held: of its cache; announced: DNS and routers give it out; pending: attempts that wait for a connection;
+queued: attempts in its `lines`; signalled: the next DISPATCH event looks at them."""
 
 LINK = _record("last server timer")
 """The connection of a source to a balancer: its last request (-1: none), the server it is pinned to, its IDLE timer."""
@@ -167,6 +172,9 @@ State = namedtuple("State", (
     "links",       # LINK[b, sources]
     "cached",      # CACHED[b, keys]
     "upstream",    # UPSTREAM[b, n], or [b, 0] where connections have no limit
+    "policy",      # POLICY[1]: see kernel/proxy_state.py
+    "lines",       # LINE[b, 2 + n], or [b, 0] unless the rule `selects` is set
+    "sources",     # int64[2, m]: source and hash key of each recorded request, or [2, 0] where sources are drawn
     "resolved",    # RESOLVED[sources], or [0] where nobody asks DNS
     "popularity",  # float64[keys]: of the keys up to each, together; empty where all are alike
     "asked",       # int64[m]: key of each recorded request
@@ -192,7 +200,7 @@ State = namedtuple("State", (
 ))
 
 TO_BALANCER, TO_SERVER, AT_SERVER, TO_BALANCER_AGAIN, TO_CLIENT, NOWHERE, WAITING = range(7)
-BALANCING, PASSING, CHOOSING, PENDING, LEAVING, ANSWERED = range(7, 13)
+BALANCING, PASSING, CHOOSING, PENDING, LEAVING, ANSWERED, QUEUED = range(7, 14)
 """stage of a request. NOWHERE: the pool's row is free. WAITING is only said of one that now waits for an event."""
 CLIENT_OUT, SERVER_OUT, SERVER_BACK, CLIENT_BACK = range(4)
 LEGS = ("client_out", "server_out", "server_back", "client_back")
@@ -202,9 +210,11 @@ BALANCER, CLIENT = range(2)
 """retrier."""
 NEVER_CANCELLED, ON_ANSWER, ON_START = range(3)
 """cancels."""
-IN_TURN, AT_RANDOM, BY_SOURCE, DNS, ANYCAST = range(5)
+IN_TURN, AT_RANDOM, BY_SOURCE, DNS, ANYCAST, IN_RUNS = range(6)
 """placement."""
-LEG_END, TRY_TIMEOUT, RETRY, HEDGE, SHEDDING, CANCEL, THOUGHT, STRIKE = range(8)
+RUN_LENGTH = 16
+"""Connections that an NGINX worker accepts before the next one has its turn (NGINX 1.22, ngx_event_accept.c)."""
+LEG_END, TRY_TIMEOUT, RETRY, HEDGE, SHEDDING, CANCEL, THOUGHT, STRIKE, DISPATCH, QUEUE_TIMEOUT, SLOT_RELEASE = range(11)
 STOP, SLOWNESS, WARMING, IDLE, FAILOVER = range(32, 37)
 """kind of an event in the heap; from STOP on those of servers and balancers."""
 FIFO, SHARING, PRIORITY = range(3)

@@ -7,6 +7,7 @@ from simulator.judges.recorded_load import NOTHING, RecordedLoad, beyond, record
 from simulator.judges.stability import Stability
 from simulator.parts.load.workload import KIND_ROW
 from simulator.systems.load_balancer.config.workload import drawn
+from simulator.systems.load_balancer.kernel.proxy_state import selects_per_request
 from simulator.systems.load_balancer.layout import OUTCOMES, TOTAL
 
 BLIND = ("random", "round_robin")
@@ -51,7 +52,13 @@ def _by_the_laws(run) -> Stability | None:
     if _adapts(config) or _limited(config) or _spares(config):
         return None
     shares = np.full(len(nodes), 1.0 / len(nodes)) if _blind(config) else None
-    return overload(work(run), nodes["speed"] * nodes["slots"], shares, _random(config))
+    return overload(work(run), _capacities(nodes), shares, _random(config))
+
+
+def _capacities(nodes: np.ndarray) -> np.ndarray:
+    """The capacity of each server that can get requests; of all servers if none can."""
+    enabled = nodes[nodes["disabled"] == 0] if not nodes["disabled"].all() else nodes
+    return enabled["speed"] * enabled["slots"]
 
 
 def work(run) -> float:
@@ -63,7 +70,7 @@ def _recorded(run) -> RecordedLoad:
     """The load of the recorded requests that come while the Run lasts; none where they are too few to be called one."""
     nodes, (times, demands) = run.state.nodes, run.state.recorded[:2]
     until_ns = int(times[np.searchsorted(times, run.cut.duration_ns, "right") - 1]) if len(times) else 0
-    capacity = float((nodes["speed"] * nodes["slots"]).sum())
+    capacity = float(_capacities(nodes).sum())
     known = demands if run.config.service.law == "recorded" else np.full(len(times), run.mean_demand_ns)
     known = known * (_of_endpoints(run) * run.config.fan_out)
     if capacity * (until_ns - int(times[0])) < SERVICES_AT_LEAST * known.mean():
@@ -101,6 +108,7 @@ def _limited(config) -> bool:
         any(group.queue_limit is not None for group in config.servers) or config.shedding.after_ms is not None
         or config.rate_limit.rate_per_s is not None or config.breakers.max_requests is not None
         or getattr(kind, "connections", None) is not None or kind.name == "hardware"
+        or any(group.max_connections is not None for group in config.servers) or config.queue.max_in_flight is not None
     )
 
 
@@ -120,7 +128,7 @@ def _blind(config) -> bool:
     several = config.retries.retries or config.retries.try_timeout_ms is not None or config.hedging.after_ms is not None
     near = config.zones.count > 1 and config.zones.routing != "any"
     return (config.strategy.name in BLIND and config.balancers.kind.name in ("ideal", "layer_7")
-            and not (several or near or config.health.on or config.outliers.on))
+            and not (several or near or config.health.on or config.outliers.on or selects_per_request(config)))
 
 
 def _random(config) -> bool:

@@ -2,17 +2,33 @@
 
 import numpy as np
 
-from simulator.systems.load_balancer.actions import PAUSED
+from simulator.systems.load_balancer.actions import PAUSED, REMOVED
+from simulator.systems.load_balancer.kernel.proxy_state import PER_SERVER
 from simulator.systems.load_balancer.layout import IN_SYSTEM, NOWHERE, PENDING, SHARING, State
 
 
 def at_servers(state: State) -> np.ndarray:
-    """int64[n]: requests queued for each server, in its own queue or at a balancer for a connection to it."""
+    """int64[n]: requests queued for each server, in its own queue or at a balancer for a connection to it.
+
+    Requests that wait for any server are divided evenly among the primary servers.
+    """
     queued: np.ndarray = state.nodes["queued"].astype(np.int64)
     if state.rules["pooled"][0] and state.fronts["pending"].any():
         pending = state.pool["server"][state.pool["stage"] == PENDING]
         queued += np.bincount(pending, minlength=len(queued))
+    if state.fronts["queued"].any():
+        lengths = state.lines["length"].sum(axis=0)
+        queued += lengths[PER_SERVER:]
+        spare = (state.nodes["backup"] + state.nodes["disabled"] > 0) | (state.nodes["state"] == REMOVED)
+        takers = np.flatnonzero(~spare | spare.all())
+        queued[takers] += (lengths[:PER_SERVER].sum() + np.arange(len(takers))) // len(takers)
     return queued
+
+
+def can_queue(state: State) -> bool:
+    """Whether requests can wait in the queues of kernel/proxy_queue.py."""
+    policy = state.policy[0]
+    return bool(state.rules["selects"][0] and (policy["max_in_flight"] >= 0 or (policy["queues"] and state.groups["max_connections"].any())))
 
 
 def at_balancers(state: State) -> np.ndarray:
@@ -32,7 +48,7 @@ def of_levels(levels: np.ndarray, state: State) -> np.ndarray:
 
 def known_by_levels(state: State) -> bool:
     """Whether requests can be queued only at servers."""
-    return not state.rules["pooled"][0] and state.cores.shape[1] == 0
+    return not state.rules["pooled"][0] and state.cores.shape[1] == 0 and not can_queue(state)
 
 
 def count_older_than(state: State, now_ns: int, warm_ns: int, than_ns: int) -> int:

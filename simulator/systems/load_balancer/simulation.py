@@ -20,6 +20,7 @@ from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_
 from simulator.systems.load_balancer.judgement import take_account
 from simulator.systems.load_balancer.kernel import balancer_arrays, compiled_kernel, initial_state as states, interpretation
 from simulator.systems.load_balancer.kernel.event_loop import EVENTS_AT_ONCE
+from simulator.systems.load_balancer.kernel.proxy_state import recorded_sources
 from simulator.systems.load_balancer.kernel.workspace import addresses, load_kernel
 from simulator.systems.load_balancer.layout import (
     CHANGED, DISCIPLINES, FINISHED, HEAP_FULL, OK, OUTCOMES, POOL_FULL, ROWS_AT_ONCE, TABLE_STALE, TOTAL, State,
@@ -57,6 +58,8 @@ class LoadBalancer:
         recorded = laws.recorded_requests(config, inputs)
         self.mean_demand_ns = laws.mean_demand_ns(config.service, recorded)
         self.state = states.new_state(config, seed, recorded, recorded_keys(config, inputs), self.warm_ns, keep)
+        if config.recorded_sources:
+            self.state = self.state._replace(sources=recorded_sources(config, inputs))
         self.recorder = Recorder(cut, keep)
         self.strategy = named(config.strategy.name)
         self.interpreted = False  # whether the kernel runs in plain Python, for there is no machine code yet
@@ -280,6 +283,10 @@ class LoadBalancer:
     def since(self, before: span.Mark) -> dict:
         """The numbers of what has happened since then, named as in the summary."""
         return span.since(self, before)
+
+    def is_checked(self, server: int) -> bool:
+        """Whether active health checks decide if a server is in rotation."""
+        return self.config.health.on and not self.config.servers[self.state.nodes["group"][server]].unchecked
 
     def notice_later(self, server: int, known_down: bool) -> None:
         """The balancer will notice, after the detection time, that a server is down, or up again."""

@@ -28,3 +28,26 @@ def drawn_resilience(draw: random.Random) -> dict:
         found["zones"] = {"count": draw.choice([2, 3]), "cross_ms": draw.choice([0, 2]), "routing": draw.choice(["any", "local", "aware", "aware"]),
                           "min_cluster_size": draw.choice([1, 6])}
     return found
+
+
+def drawn_proxy(draw: random.Random, options: dict) -> dict:
+    """`options` with a random mix of what NGINX and HAProxy do."""
+    servers = [group | {"max_connections": draw.choice([None, 1, 2, 4]), "backup": index > 0 and draw.random() < 0.4,
+                        "disabled": index > 0 and draw.random() < 0.15, "unchecked": draw.random() < 0.2,
+                        "max_fails": draw.choice([None, None, 0, 3]), "fail_timeout_ms": draw.choice([None, None, 0])}
+               for index, group in enumerate(options["servers"])]
+    found = options | {
+        "servers": servers, "equal_weights": draw.random() < 0.5, "first_backup_only": draw.random() < 0.5,
+        "queue": {"on": draw.random() < 0.6, "limit": draw.choice([None, None, 0, 8]), "timeout_ms": draw.choice([None, 3, 40]),
+                  "max_in_flight": draw.choice([None, None, 4, 20])},
+        "passive": {"on": draw.random() < 0.5, "max_fails": draw.choice([1, 2]), "fail_timeout_ms": draw.choice([0, 1000])}}
+    if "fan_out" not in options:
+        found["retries"] = {"retries": draw.choice([1, 3, 10])} | options.get("retries", {}) | {
+            "target": draw.choice(["any", "untried", "same", "redispatch"]), "wait_ms": draw.choice([None, 15]),
+            "redispatch_every": draw.choice([-1, -2, 0, 2]), "within_ms": draw.choice([None, None, 25])}
+    if "health" in options:
+        found["health"] = options["health"] | {name: draw.random() < 0.6 for name in ("after_result", "connect_only", "fail_on_refusal")} | {
+            "fast_interval_ms": draw.choice([None, 10]), "down_interval_ms": draw.choice([None, 150])}
+    if draw.random() < 0.2:
+        found["balancers"] = options["balancers"] | {"count": 3, "placement": "in_runs"}
+    return found

@@ -70,6 +70,12 @@ CHOICES = (
     {"name": "first"},
     {"name": "first", "maxconn": 3},
     {"name": "least_work_left"},
+    {"name": "power_of_two", "choices": 3, "weighted": True},
+    {"name": "haproxy_hash", "consistent": True},
+    {"name": "haproxy_hash"},
+    {"name": "nginx_hash", "method": "ip"},
+    {"name": "nginx_hash", "method": "modulo"},
+    {"name": "nginx_hash", "server_hashes": "0a1b2c3d ffffffff"},
 )
 """Strategies with options worth a comparison of their own."""
 STRATEGIES = (*CHOICES, *({"name": name} for name in strategies() if name not in {choice["name"] for choice in CHOICES}))
@@ -266,6 +272,7 @@ def compare(options: dict, seed: int, actions: list[Action], duration_ns: int, i
     assert np.array_equal(kernel.state.weight, oracle._weights)
     for name in ("inside", "entries", "dropped", "lookups", "hits", "announced", "pending"):
         assert kernel.state.fronts[name].tolist() == [getattr(front, name) for front in oracle.fronts], name
+    assert kernel.state.fronts["queued"].tolist() == [queues.accepted + len(queues.backlog) for queues in oracle.proxy.queues]
     if kernel.config.balancers.kind.name != "ideal":
         assert kernel.state.fronts["made"].tolist() == [front.made for front in oracle.fronts]
     assert kernel.state.fronts["held"].tolist() == [len(front.cached) for front in oracle.fronts]

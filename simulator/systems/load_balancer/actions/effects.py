@@ -108,7 +108,7 @@ def started(run, server: int) -> None:
         run.state.truth[server, NOTES:] = 0.0
         run.note_condition(server, BACK)
         run.deed(BEGIN_LIFE, server)
-        if run.config.health.on:
+        if run.is_checked(server):
             return _changed(run, server)
         notice(run, server, False)
 
@@ -305,7 +305,7 @@ def write_changes(run) -> None:
     at_ns, run.cells["changed"] = int(run.cells["changed"]) - 1, 0
     balancer_arrays.tell_changes(run, at_ns)
     standing = run.state.standing
-    run.state.nodes["known_down"] = ((standing["down"] != 0) | (standing["ejected"] != 0)).any(axis=0)
+    run.state.nodes["known_down"] = ((standing["down"] != 0) | (standing["ejected"] != 0) | (standing["suspended"] != 0)).any(axis=0)
     for server in range(len(run.state.nodes)):
         if run.shown.get(server, (STATES[UP], 1.0, False)) != condition(run.state.nodes[server]):
             _write(run, server, at_ns)

@@ -10,6 +10,7 @@ from simulator.parts.load.options import Arrivals, Attack, Delay, Exponential, N
 from simulator.parts.options import CHOSEN, Option, quantity
 from simulator.systems.load_balancer.config.autoscaler import Scaling
 from simulator.systems.load_balancer.config.balancers import Balancers
+from simulator.systems.load_balancer.config.proxy import HAPROXY, MAX_TIME_MS, NGINX_PROXY, NGINX_SERVER, PassiveChecks, ProxyQueue
 from simulator.systems.load_balancer.config.resilience import (
     ENVOY_BREAKERS, ENVOY_PANIC, ENVOY_ROUTER, FINAGLE_BUDGET, Breakers, HealthChecks, Outliers, RateLimit, Shedding, SlowStart, Zones,
 )
@@ -36,6 +37,22 @@ class ServerGroup(Option, title=N_("Servers")):
         about=N_("The weight of each server in this group, for weighted strategies. Empty: its capacity (speed times slots)."))
     queue_limit: int | None = quantity(None, N_("Queue limit"), ge=0, le=1_000_000_000,
                                        about=N_("Maximum queue length per server; further requests are rejected. Empty: no limit."))
+    max_connections: int | None = quantity(
+        None, N_("Connection limit"), ge=1, le=1_000_000, omit_default=True, source=f"{NGINX_SERVER}, max_conns; {HAPROXY}, 5.2, maxconn",
+        about=N_("A balancer skips a server while it has this many requests in flight there. If all servers are full, see “Proxy queue”. "
+                 "Empty: no limit."))
+    backup: bool = quantity(False, N_("Backup server"), omit_default=True, source=f"{NGINX_SERVER}, backup; {HAPROXY}, 5.2, backup",
+                            about=N_("Gets requests only while no primary server is available."))
+    disabled: bool = quantity(False, N_("Disabled"), omit_default=True, source=f"{NGINX_SERVER}, down; {HAPROXY}, 5.2, disabled",
+                              about=N_("Never gets a request."))
+    unchecked: bool = quantity(False, N_("No health checks"), omit_default=True, source=f"{HAPROXY}, 5.2, check",
+                               about=N_("Active health checks leave these servers out, so their failures go unnoticed."))
+    max_fails: int | None = quantity(
+        None, N_("Maximum failures (max_fails)"), ge=0, le=1_000_000, omit_default=True, source=f"{NGINX_SERVER}, max_fails",
+        about=N_("Empty: as set under “Passive health checks”."))
+    fail_timeout_ms: float | None = quantity(
+        None, N_("Failure timeout (fail_timeout)"), "ms", ge=0, le=MAX_TIME_MS, omit_default=True, source=f"{NGINX_SERVER}, fail_timeout",
+        about=N_("Empty: as set under “Passive health checks”."))
     zone: int = quantity(1, N_("Zone"), ge=1, le=16, about=N_("The zone of these servers, numbered from 1."))
     discipline: Literal["fifo", "sharing", "priority"] = quantity(
         "fifo", N_("Queue discipline"), labels=DISCIPLINES,
@@ -58,6 +75,22 @@ class Retries(Option, title=N_("Retries")):
                            "lost"]] = quantity(
         ["timeout", "crashed", "refused", "rejected"], N_("Retry on"), max_length=9,
         about=N_("Which failures are retried."))
+    target: Literal["any", "untried", "same", "redispatch"] = quantity(
+        "any", N_("Retry target"), omit_default=True, source=f"{NGINX_PROXY}, proxy_next_upstream; {HAPROXY}, 4.2, option redispatch",
+        labels={"any": N_("Any server"), "untried": N_("An untried server (NGINX)"), "same": N_("The same server (HAProxy)"),
+                "redispatch": N_("Redispatch (HAProxy)")},
+        about=N_("Where the balancer sends a retry. Redispatch moves it to another server at once. With a hash-based strategy or a single "
+                 "healthy server, only some retries move; see “Redispatch interval”."))
+    redispatch_every: int = quantity(
+        -1, N_("Redispatch interval"), ge=-10, le=10, omit_default=True, source=f"{HAPROXY}, 4.2, option redispatch",
+        about=N_("With a hash-based strategy, every n-th retry chooses a server again. -1: only the last retry. 0: none."))
+    wait_ms: float | None = quantity(
+        None, N_("Turn-around time"), "ms", ge=0, le=3_600_000, omit_default=True, source=f"{HAPROXY}, 4.2, retries",
+        about=N_("A fixed wait after a refused connection, in addition to the backoff, unless the retry is redispatched at once. Empty: "
+                 "no wait."))
+    within_ms: float | None = quantity(
+        None, N_("Retry deadline"), "ms", ge=0.001, le=MAX_TIME_MS, omit_default=True, source=f"{NGINX_PROXY}, proxy_next_upstream_timeout",
+        about=N_("A request that is older than this is not retried. Empty: no deadline."))
     try_timeout_ms: float | None = quantity(
         None, N_("Per-attempt timeout"), "ms", ge=0.001, le=86_400_000, source=ENVOY_ROUTER,
         about=N_("An attempt that takes longer counts as failed; the server is not notified. Empty: no timeout."))
@@ -107,12 +140,22 @@ class Config(Option, title=N_("Load balancer")):
                                           about=N_("Groups of identical servers, up to 1,000 servers in total."))
     strategy: Balancing = quantity(strategies()["power_of_two"].config(), N_("Strategy"),
                                    about=N_("How the balancer chooses a server."))
+    equal_weights: bool = quantity(False, N_("Default weight of 1"), omit_default=True, source=WEIGHTS, about=N_(
+        "On: a server without a weight has weight 1, as in real proxies, which do not know its capacity. Off: its weight is its capacity."))
+    first_backup_only: bool = quantity(
+        False, N_("Use only the first backup server"), omit_default=True, source=f"{HAPROXY}, 4.2, option allbackups",
+        about=N_("On: the first healthy backup server gets all requests. Off: the backup servers share them."))
     balancers: Balancers = quantity(Balancers(), N_("Balancers"))
     zones: Zones = quantity(Zones(), N_("Zones"))
     sources: Sources = quantity(Sources(), N_("Sources"))
+    recorded_sources: bool = quantity(False, N_("Sources from the recording"), omit_default=True, about=N_(
+        "Hash-based strategies hash the key that was chosen when the log was imported, or else each request's URL. Has no effect if the "
+        "recording has neither."))
+    queue: ProxyQueue = quantity(ProxyQueue(), N_("Proxy queue"), omit_default=True)
     retries: Retries = quantity(Retries(), N_("Retries"))
     hedging: Hedging = quantity(Hedging(), N_("Hedging"))
     health: HealthChecks = quantity(HealthChecks(), N_("Health checks"))
+    passive: PassiveChecks = quantity(PassiveChecks(), N_("Passive health checks"), omit_default=True)
     outliers: Outliers = quantity(Outliers(), N_("Outlier ejection"))
     panic_share: float = quantity(
         0.0, N_("Panic threshold"), ge=0, le=1, source=ENVOY_PANIC,

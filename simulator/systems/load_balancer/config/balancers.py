@@ -128,10 +128,10 @@ class Balancers(Option, title=N_("Balancers")):
     __doc__ = N_("Balancers running in parallel. Each counts only the requests that it forwards itself.")
 
     count: int = quantity(1, N_("Count"), ge=1, le=64)
-    placement: Literal["in_turn", "at_random", "by_source", "dns", "anycast"] = quantity(
+    placement: Literal["in_turn", "at_random", "by_source", "dns", "anycast", "in_runs"] = quantity(
         "in_turn", N_("Balancer selection"),
         labels={"in_turn": N_("Round robin"), "at_random": N_("Random"), "by_source": N_("By source"), "dns": N_("DNS"),
-                "anycast": N_("Anycast")},
+                "anycast": N_("Anycast"), "in_runs": N_("In runs of 16 (NGINX workers)")},
         about=N_("How requests are assigned to balancers: round robin, at random, or by source (each client always uses the same "
                  "balancer, even when that balancer is down). With DNS, a client caches a balancer's address until the TTL expires. "
                  "With anycast, a client reaches the nearest balancer whose route is advertised."))

@@ -2,10 +2,11 @@
 
 from simulator.engine.preset import Preset, nested
 from simulator.engine.words import N_
+from simulator.parts.options import Option
 from simulator.systems.load_balancer.config import Config
 
 COVERED = ("strategy", "retries", "hedging", "health", "outliers", "panic_share", "slow_start", "breakers", "rate_limit", "shedding",
-           "timeout_ms", "drain_limit_ms", "detection_ms")
+           "timeout_ms", "drain_limit_ms", "detection_ms", "equal_weights", "first_backup_only", "queue", "passive")
 """What a preset says something about: what it does not name is off, as it is by default."""
 
 NEVER_MS = 3_600_000.0
@@ -17,7 +18,8 @@ ALB = "AWS Elastic Load Balancing, Application Load Balancers, User Guide 2024"
 NLB = "AWS Elastic Load Balancing, Network Load Balancers, User Guide 2024"
 
 ENVOY_VALUES = (
-    ("strategy.name", "round_robin", f"{CLUSTER}, lb_policy: ROUND_ROBIN"),
+    ("strategy.name", "smooth_weighted_round_robin", f"{CLUSTER}, lb_policy: ROUND_ROBIN, which is weighted"),
+    ("equal_weights", True, "Envoy 1.31, config.endpoint.v3.LbEndpoint, load_balancing_weight: 1"),
     ("panic_share", 0.5, f"{CLUSTER}.CommonLbConfig, healthy_panic_threshold: 50 %"),
     ("breakers.max_requests", 1024, "Envoy 1.31, config.cluster.v3.CircuitBreakers.Thresholds, max_requests"),
     ("breakers.max_retries", 3, "Envoy 1.31, config.cluster.v3.CircuitBreakers.Thresholds, max_retries"),
@@ -34,22 +36,27 @@ HAPROXY_VALUES = (
     ("health.on", True, f"{HAPROXY}, 5.2, check: enabled per server by this keyword"),
     ("health.interval_ms", 2000.0, f"{HAPROXY}, 5.2, inter: 2 s"),
     ("health.timeout_ms", 2000.0, f"{HAPROXY}, 4.2, timeout check: inter, unless set"),
+    ("health.after_result", True, f"{HAPROXY}, 5.2, inter: the time between two consecutive checks"),
+    ("health.connect_only", True, f"{HAPROXY}, 5.2, check: a TCP connection, unless an application-level check is configured"),
+    ("health.fail_on_refusal", True, f"{HAPROXY}, 5.2, check: a refused connection is a failed check (L4CON)"),
     ("health.rise", 2, f"{HAPROXY}, 5.2, rise: 2"),
     ("health.fall", 3, f"{HAPROXY}, 5.2, fall: 3"),
     ("retries.retries", 3, f"{HAPROXY}, 4.2, retries: 3"),
     ("retries.retry_on", ["refused"], f"{HAPROXY}, 4.2, retry-on: conn-failure"),
-    ("retries.backoff_ms", 1000.0, f"{HAPROXY}, 4.2, retries: a turn-around timer of min(timeout connect, one second)"),
-    ("retries.backoff_most_ms", 1000.0, f"{HAPROXY}, 4.2, retries: a turn-around timer of min(timeout connect, one second)"),
+    ("retries.target", "same", f"{HAPROXY}, 4.2, option redispatch: off"),
+    ("retries.wait_ms", 1000.0, f"{HAPROXY}, 4.2, retries: a turn-around timer of min(timeout connect, one second)"),
+    ("retries.backoff_ms", 0.0, f"{HAPROXY}, 4.2, retries: no wait besides the turn-around timer"),
+    ("equal_weights", True, f"{HAPROXY}, 5.2, weight: 1"),
+    ("first_backup_only", True, f"{HAPROXY}, 4.2, option allbackups: off"),
+    ("queue.on", True, f"{HAPROXY}, 5.2, maxconn: requests above a server's limit are queued"),
 )
 NGINX_VALUES = (
-    ("strategy.name", "round_robin", f"{NGINX}, upstream: round-robin, weight 1"),
-    ("outliers.on", True, f"{NGINX}, server, max_fails"),
-    ("outliers.consecutive", 1, f"{NGINX}, server, max_fails: 1"),
-    ("outliers.base_ejection_ms", 10_000.0, f"{NGINX}, server, fail_timeout: 10 s"),
-    ("outliers.max_ejection_ms", 10_000.0, f"{NGINX}, server, fail_timeout: 10 s"),
-    ("outliers.interval_ms", 100.0, f"{NGINX}, server, fail_timeout: evaluated on each request (here: ten times per second)"),
-    ("outliers.max_ejection_share", 1.0, f"{NGINX}, server, max_fails: counted per server"),
-    ("outliers.success_rate", False, f"{NGINX}, server, max_fails: counted per server"),
+    ("strategy.name", "smooth_weighted_round_robin", f"{NGINX}, upstream: weighted round-robin"),
+    ("equal_weights", True, f"{NGINX}, server, weight: 1"),
+    ("passive.on", True, f"{NGINX}, server, max_fails"),
+    ("passive.max_fails", 1, f"{NGINX}, server, max_fails: 1"),
+    ("passive.fail_timeout_ms", 10_000.0, f"{NGINX}, server, fail_timeout: 10 s"),
+    ("retries.target", "untried", f"{PROXY}, proxy_next_upstream: passes the request to the next server"),
     ("retries.retries", 10, f"{PROXY}, proxy_next_upstream_tries: 0, no limit"),
     ("retries.retry_on", ["timeout", "crashed", "refused"], f"{PROXY}, proxy_next_upstream: error timeout"),
     ("retries.backoff_ms", 0.0, f"{PROXY}, proxy_next_upstream: retries immediately"),
@@ -88,9 +95,14 @@ def _preset(key: str, title: str, about: str, values: tuple) -> Preset:
     if defaults["strategy"]["name"] != wanted["strategy"]["name"]:
         defaults["strategy"] = {}
     for name, value in wanted.items():
-        defaults[name] = defaults[name] | value if isinstance(value, dict) else value
-    whole = Config.model_validate(defaults).model_dump(mode="json", include=set(COVERED))
-    return Preset(key, title, about, values, whole)
+        defaults[name] = defaults.get(name, {}) | value if isinstance(value, dict) else value
+    config = Config.model_validate(defaults)
+    return Preset(key, title, about, values, {name: _spelled_out(getattr(config, name)) for name in COVERED})
+
+
+def _spelled_out(value):
+    """An option as JSON, including the fields that documents omit at their defaults: a preset must reset those too."""
+    return {name: _spelled_out(inner) for name, inner in value} if isinstance(value, Option) else value
 
 
 PRESETS = (
@@ -98,10 +110,12 @@ PRESETS = (
             N_("Round robin, a 50 % panic threshold and circuit breakers. Health checks and outlier ejection are preset to Envoy's "
                "values but stay off until you enable them."), ENVOY_VALUES),
     _preset("haproxy", N_("Like HAProxy 3.x"),
-            N_("Power of two choices (the default since 3.3) with health checks. Failed connections are retried."),
+            N_("Power of two choices (the default since 3.3) with TCP health checks. A refused connection is retried three times on the "
+               "same server, 1 s apart."),
             HAPROXY_VALUES),
     _preset("nginx", N_("Like NGINX"),
-            N_("Round robin. One failure takes a server out of rotation for 10 s, and the request is retried on the next server."), NGINX_VALUES),
+            N_("Weighted round robin. After one failure, a server gets only one probe request every 10 s until it responds. A failed "
+               "request is retried on the next server."), NGINX_VALUES),
     _preset("alb", N_("Like AWS Application Load Balancer"),
             N_("Round robin with a health check every 30 s. Fails open: if no server is healthy, all are used."), ALB_VALUES),
     _preset("nlb", N_("Like AWS Network Load Balancer"),

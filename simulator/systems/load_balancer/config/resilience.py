@@ -24,6 +24,21 @@ class HealthChecks(Option, title=N_("Health checks")):
     on: bool = quantity(False, N_("Health checks"), about=N_("Enables active health checks."))
     interval_ms: float = quantity(2000.0, N_("Interval"), "ms", ge=1, le=86_400_000, source=f"{HAPROXY_SERVER}, inter",
                                   about=N_("Time between two health checks of the same server."))
+    after_result: bool = quantity(
+        False, N_("Interval starts after the result"), omit_default=True, source=f"{HAPROXY_SERVER}, inter",
+        about=N_("On: the interval starts when a check has ended, as in HAProxy and Envoy, so the timeout may exceed it. Off: checks start "
+                 "at a fixed rate."))
+    fast_interval_ms: float | None = quantity(
+        None, N_("Interval in transition"), "ms", ge=1, le=86_400_000, omit_default=True, source=f"{HAPROXY_SERVER}, fastinter",
+        about=N_("The interval while a server is on its way down or up. Needs “Interval starts after the result”. Empty: the usual interval."))
+    down_interval_ms: float | None = quantity(
+        None, N_("Interval while down"), "ms", ge=1, le=86_400_000, omit_default=True, source=f"{HAPROXY_SERVER}, downinter",
+        about=N_("The interval while a server is down. Needs “Interval starts after the result”. Empty: the usual interval."))
+    connect_only: bool = quantity(False, N_("Connect only"), omit_default=True, source=f"{HAPROXY_SERVER}, check", about=N_(
+        "On: a check only opens a TCP connection, so a server that hangs passes it. Off: the server must respond, as to an HTTP check."))
+    fail_on_refusal: bool = quantity(False, N_("Refused checks fail at once"), omit_default=True, source=f"{HAPROXY_SERVER}, check", about=N_(
+        "On: a crashed server refuses the check's connection, as when its process has died. Off: the check times out, as when its host is "
+        "unreachable."))
     timeout_ms: float = quantity(2000.0, N_("Health check timeout"), "ms", ge=0.001, le=86_400_000, source=f"{HAPROXY_SERVER}, inter",
                                  about=N_("A health check fails if there is no response within this time. Must not exceed the interval."))
     rise: int = quantity(2, N_("Healthy threshold (rise)"), ge=1, le=1000, source=f"{HAPROXY_SERVER}, rise",
@@ -46,7 +61,7 @@ class HealthChecks(Option, title=N_("Health checks")):
     @field_validator("timeout_ms")
     @classmethod
     def _one_check_at_a_time(cls, timeout: float, info) -> float:
-        if timeout > info.data.get("interval_ms", timeout):
+        if timeout > info.data.get("interval_ms", timeout) and not info.data.get("after_result"):
             raise ValueError(N_("The health check timeout must not exceed the interval."))
         return timeout
 

@@ -28,7 +28,9 @@ def begin(s, c):
 def send(s, c):
     """The next request is sent; the one after it is scheduled."""
     r = take_row(s, c)
-    put_request(s, c, r, c.next_k, source_of(s.rules[0], c.next_k), s.ahead[1, np.uint64(c.next_k & (AHEAD - 1))])
+    recorded = s.rules[0].selects and c.next_k < s.sources.shape[1]
+    source = s.sources[0, c.next_k] if recorded else source_of(s.rules[0], c.next_k)
+    put_request(s, c, r, c.next_k, source, s.ahead[1, np.uint64(c.next_k & (AHEAD - 1))])
     c.next_k += 1
     schedule_arrival(s, c)
     watch_deadline(s, c, r)
@@ -73,7 +75,7 @@ def expect_several(s, r):
     request.gathered = IN_SYSTEM
     request.settled = request.given_up = request.is_retry = 0
     request.sibling = request.try_timer = request.retry_timer = request.hedge_timer = request.cancel = -1
-    request.cancelled = 0
+    request.cancelled = request.tried_low = request.tried_high = 0
     if s.guards[0].bucket_share >= 0.0:
         deposit(s)
     if s.rules[0].retrier == CLIENT:

@@ -16,6 +16,7 @@ from simulator.engine.chance import uniform
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.kernel.admission import withdraw
 from simulator.systems.load_balancer.kernel.discovery import find_balancer
+from simulator.systems.load_balancer.kernel.retry_targets import may_retry, plan_retry
 from simulator.systems.load_balancer.kernel.scheduling import later, plain, take_row, travel
 from simulator.systems.load_balancer.kernel.server_queues import cancel_others
 from simulator.systems.load_balancer.layout import (
@@ -45,9 +46,9 @@ def goes_on(s, r, answer):
     if answer != OK:
         if whole.pending > 0:
             return True
-        if whole.made < rules.tries and (rules.retry_on >> answer) & 1:
+        if whole.made < rules.tries and (rules.retry_on >> answer) & 1 and (not rules.selects or may_retry(s, whole)):
             if within_budget(s):
-                try_later(s, c, rules, whole)
+                try_later(s, c, request, whole, answer)
                 return True
             c.over_budget += 1
     elif rules.cancels:
@@ -84,10 +85,13 @@ def within_budget(s):
 
 
 @plain
-def try_later(s, c, rules, whole):
+def try_later(s, c, failed, whole, answer):
     """Retry number `made` will begin after its back-off."""
+    rules = s.rules[0]
     most = min((2.0 ** whole.made - 1.0) * rules.backoff, float(rules.backoff_most))
     wait = laws.whole(most * uniform(rules.backoff_key, whole.k + (whole.made << ATTEMPT_DRAWS)))
+    if rules.selects:
+        wait = plan_retry(s, failed, whole, answer, wait)
     whole.pending += 1
     whole.open += 1
     whole.hedge_timer = -1

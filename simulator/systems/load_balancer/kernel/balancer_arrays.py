@@ -6,8 +6,9 @@ from simulator.engine.chance import exp, log
 from simulator.engine.clock import MS, S
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.actions import DOWN, STATES, UP
-from simulator.systems.load_balancer.kernel.balancers import BALANCER_FROM, FAIL_OVER, LOSE_PENDING
-from simulator.systems.load_balancer.layout import BALANCING, CACHED, FRONT, IN_SYSTEM, LINK, NOWHERE, PROXY, SHARES
+from simulator.systems.load_balancer.kernel.balancers import BALANCER_FROM, FAIL_OVER, LOSE_PENDING, LOSE_QUEUED
+from simulator.systems.load_balancer.layout import BALANCING, CACHED, FRONT, IN_SYSTEM, LINK, NOWHERE, PROXY, QUEUED, SHARES
+from simulator.systems.load_balancer.queues import can_queue
 
 
 def new_fronts(config, asked: np.ndarray) -> dict:
@@ -98,6 +99,9 @@ def crash(run, b: int) -> int:
     if state.rules["pooled"][0]:
         run.make_room(int(front["pending"]))
         run.deed(LOSE_PENDING, BALANCER_FROM + b)
+    if front["queued"]:
+        run.make_room(int(front["queued"]))
+        run.deed(LOSE_QUEUED, BALANCER_FROM + b)
     _announce_later(run, b)
     if state.proxy["standby"][0]:
         _announce_later(run, b, int(state.proxy["failover"][0]))
@@ -131,7 +135,7 @@ def _forget_all(run, b: int) -> int:
         state.rules["fronted"] = 1
         run.choose_kernel()
         pool["epoch"] = 0
-    here = (pool["balancer"] == b) & (pool["stage"] != NOWHERE) & ((pool["in_flight"] == 1) | (pool["stage"] == BALANCING))
+    here = (pool["balancer"] == b) & (pool["stage"] != NOWHERE) & ((pool["in_flight"] == 1) | np.isin(pool["stage"], (BALANCING, QUEUED)))
     whole = np.unique(pool["of"][here & (pool["epoch"] == front["epoch"])])
     front["epoch"] += 1
     pool["in_flight"][pool["balancer"] == b] = 0
@@ -167,11 +171,12 @@ def keyframe(run) -> list[dict]:
     """The visible state of each balancer."""
     state = run.state
     busy = (state.cores > run.now_ns).sum(axis=1).tolist()
+    queues = state.rules["pooled"][0] or can_queue(state)
     names = ("inside", "entries", "made", "dropped", "lookups", "hits", "held")
     return [{"id": f"balancer-{b}", "state": STATES[front["state"]], "in_flight": int(state.in_flight[b].sum()),
              "may_choose": int(state.choice[b]), "busy_cores": busy[b], "cores": state.cores.shape[1]}
             | {name: int(front[name]) for name in names}
-            | ({"pending": int(front["pending"])} if state.rules["pooled"][0] else {}) for b, front in enumerate(state.fronts)]
+            | ({"pending": int(front["pending"] + front["queued"])} if queues else {}) for b, front in enumerate(state.fronts)]
 
 
 def summary(run, span_s: float) -> list[dict]:

@@ -20,6 +20,7 @@ from simulator.systems.load_balancer.actions import UP
 from simulator.systems.load_balancer.kernel.attempts import settle
 from simulator.systems.load_balancer.kernel.completion import awaited, release
 from simulator.systems.load_balancer.kernel.connections import give_back, lose_pending
+from simulator.systems.load_balancer.kernel.proxy_queue import lose_queued
 from simulator.systems.load_balancer.kernel.response_cache import keep_answer, key_of, look_up
 from simulator.systems.load_balancer.kernel.scheduling import later, plain, travel
 from simulator.systems.load_balancer.kernel.servers import changed, do_deed as do_server_deed
@@ -29,7 +30,7 @@ from simulator.systems.load_balancer.layout import (
 )
 
 
-FAIL_OVER, LOSE_PENDING, BALANCER_FROM = 8, 9, 1_000_000
+FAIL_OVER, LOSE_PENDING, LOSE_QUEUED, BALANCER_FROM = 8, 9, 10, 1_000_000
 """What an Action asks of the kernel, and of which balancer: their numbers are BALANCER_FROM and on."""
 
 
@@ -199,7 +200,7 @@ def pinned_server(s, b, request, count):
     """The server that a source's connection was given, where it may still be chosen; -1: none."""
     if not s.proxy[0].pins or request.attempt > 0 or request.source >= s.links.shape[1]:
         return -1
-    server, servers = s.links[b, request.source].server, s.pooled if request.route > 0 else s.eligible[b]
+    server, servers = s.links[b, request.source].server, s.pooled if request.route > 0 or s.rules[0].selects else s.eligible[b]
     for i in range(count):
         if servers[i] == server:
             return server
@@ -295,4 +296,7 @@ def do_deed(s, c):
     if s.rules[0].pooled and c.deed == LOSE_PENDING:
         c.deed = 0
         return lose_pending(s, c, c.deed_of - BALANCER_FROM)
+    if s.rules[0].selects and c.deed == LOSE_QUEUED:
+        c.deed = 0
+        return lose_queued(s, c.deed_of - BALANCER_FROM)
     do_server_deed(s, c)

@@ -6,6 +6,8 @@ from simulator.parts.load.workload import think_time
 from simulator.systems.load_balancer.kernel.attempts import settle, unlink
 from simulator.systems.load_balancer.kernel.counters import count_outcome
 from simulator.systems.load_balancer.kernel.health_checks import note_answer
+from simulator.systems.load_balancer.kernel.passive_checks import note_result
+from simulator.systems.load_balancer.kernel.proxy_queue import signal_free
 from simulator.systems.load_balancer.kernel.scheduling import free_row, inline, later, plain, whole_of
 from simulator.systems.load_balancer.layout import BALANCER, CANCELLED, FIRST_ATTACK, IN_SYSTEM, NOWHERE, THOUGHT, TIMED_OUT, WAITING
 
@@ -33,6 +35,10 @@ def forget(s, r, outcome):
     b, server = np.uint64(request.balancer), np.uint64(request.server)
     request.in_flight = 0
     s.in_flight[b, server] -= 1
+    if s.rules[0].selects:
+        signal_free(s, b, request.server)
+        if s.policy[0].passive:
+            note_result(s, request, outcome)
     if outcome == CANCELLED:
         return
     if s.rules[0].watches:

@@ -14,13 +14,13 @@ import numpy as np
 from simulator.engine.chance import below
 from simulator.systems.load_balancer.kernel.routing import balancer_of
 from simulator.systems.load_balancer.kernel.scheduling import draws, inline, plain
-from simulator.systems.load_balancer.layout import ANYCAST, DNS
+from simulator.systems.load_balancer.layout import ANYCAST, DNS, IN_RUNS
 
 
 @inline
 def find_balancer(s, request):
     """The balancer that an attempt is sent to."""
-    if s.rules[0].placement < DNS:
+    if s.rules[0].placement < DNS or s.rules[0].placement == IN_RUNS:
         return balancer_of(s.rules[0], request)
     return look_for_balancer(s, request)
 

@@ -14,22 +14,23 @@ from simulator.parts.jit.priority_queues import before, heap_drop
 from simulator.systems.load_balancer.actions import DOWN, PAUSED, REMOVED
 from simulator.systems.load_balancer.kernel.admission import admit
 from simulator.systems.load_balancer.kernel.arrivals import begin, one_more_part, send
+from simulator.systems.load_balancer.kernel.assignment import assign, find_route
 from simulator.systems.load_balancer.kernel.attempts import goes_on, watch_attempt
-from simulator.systems.load_balancer.kernel.balancers import do_deed, front, front_again, pin, pinned_server, set_out
+from simulator.systems.load_balancer.kernel.balancers import do_deed, front, front_again, pinned_server, set_out
 from simulator.systems.load_balancer.kernel.completion import awaited, end_request, forget, give_up, release
-from simulator.systems.load_balancer.kernel.connections import give_back, has_room, take_connection
+from simulator.systems.load_balancer.kernel.connections import give_back
 from simulator.systems.load_balancer.kernel.counters import queue_up, take_slot
 from simulator.systems.load_balancer.kernel.health_checks import begin_checks, choose
 from simulator.systems.load_balancer.kernel.scheduling import draws, inline, plain, travel, whole_of
-from simulator.systems.load_balancer.kernel.server_queues import free_slot, start, start_next, tie
+from simulator.systems.load_balancer.kernel.selection import accept, leave_queue
+from simulator.systems.load_balancer.kernel.server_queues import free_slot, start, start_next
 from simulator.systems.load_balancer.kernel.server_truth import note_arrival, note_departure
 from simulator.systems.load_balancer.kernel.servers import begin_chance, enqueue, join_sharing, leave_sharing
 from simulator.systems.load_balancer.kernel.timers import fire
-from simulator.systems.load_balancer.kernel.zones import only_zone
 from simulator.systems.load_balancer.layout import (
     ANSWERED, AT_SERVER, BALANCER, BALANCING, CANCELLED, CHANGED, CHOOSING, CLIENT, CLIENT_BACK, CLIENT_OUT, CRASHED, FINISHED, HEAP_FULL, IN_SYSTEM,
-    LEAVING, LEG_END, NOWHERE, NO_SERVER, OK, ON_START, OVERFLOW, PASSING, PENDING, POOL_FULL, PRIORITY, REFUSED, REJECTED, ROWS_AT_ONCE, ROWS_FULL,
-    SERVER_BACK, SERVER_OUT, SHARING, TABLE_STALE, TO_BALANCER, TO_BALANCER_AGAIN, TO_CLIENT, TO_SERVER, WAITING,
+    LEAVING, LEG_END, NOWHERE, NO_SERVER, OK, PASSING, PENDING, POOL_FULL, PRIORITY, QUEUED, REFUSED, REJECTED, ROWS_AT_ONCE, ROWS_FULL,
+    SERVER_BACK, SHARING, TABLE_STALE, TO_BALANCER, TO_BALANCER_AGAIN, TO_CLIENT, TO_SERVER, WAITING,
 )
 
 ARRIVAL, DEPARTURE, MESSAGE, DEADLINE = range(4)
@@ -192,6 +193,8 @@ def carry(s, r, stage):
             stage = front(s, r, stage) if s.rules[0].fronted else CHOOSING
             if stage == CHOOSING:
                 stage = balance(s, r)
+        if s.rules[0].selects and stage == QUEUED:
+            stage = leave_queue(s, r)
         if s.rules[0].pooled and stage == PENDING:
             stage = set_out(s, r)
         if stage == TO_SERVER:
@@ -211,7 +214,7 @@ def carry(s, r, stage):
 @inline
 def balance(s, r):
     """Attempt r reaches the balancer, which picks a server, unless nobody waits for it any longer."""
-    c, rules, request = s.cells[0], s.rules[0], s.pool[r]
+    rules, request = s.rules[0], s.pool[r]
     if not awaited(s, request):
         return release(s, r)
     if rules.several and rules.retrier == BALANCER:
@@ -223,6 +226,8 @@ def balance(s, r):
         request.answer = admit(s, b, request)
         if request.answer != IN_SYSTEM:
             return ANSWERED
+    if rules.selects:
+        return accept(s, r, b)
     request.route, count = 0, s.choice[b]
     if rules.routed or rules.zoned:
         count = find_route(s, b, request)
@@ -232,45 +237,7 @@ def balance(s, r):
     chosen = pinned_server(s, b, request, count) if rules.fronted else -1
     if chosen < 0:
         chosen = s.pick(draws(request), request.source, b, request.route, count)
-    server = np.uint64(chosen)
-    if rules.pooled and not has_room(s, b, server):
-        request.answer = OVERFLOW
-        return ANSWERED
-    request.server, request.in_flight, request.picked = server, 1, c.now
-    if rules.fronted:
-        pin(s, b, request)
-    s.in_flight[b, server] += 1
-    if rules.cancels == ON_START and request.attempt > 0:
-        tie(s, r)
-    s.nodes[server].sent += s.pool[whole_of(s, r)].sent >= c.warm
-    if rules.pooled:
-        return take_connection(s, r, b)
-    return travel(s, r, SERVER_OUT, TO_SERVER)
-
-
-@plain
-def find_route(s, b, request):
-    """The route of an attempt, whose servers are in `pooled`, or 0: all that balancer b may choose; how many they are."""
-    if s.rules[0].zoned:
-        local = only_zone(s, b, request)
-        if local > 0:
-            request.route = s.nodes[np.uint64(s.pooled[0])].zone + 1
-            return local
-        return s.choice[b]
-    kind = s.kinds[np.uint64(request.kind)]
-    request.route = kind.route
-    return only_group(s, b, kind.group) if kind.route > 0 else s.choice[b]
-
-
-@plain
-def only_group(s, b, group):
-    """Into `pooled`, those servers of a group that balancer b may choose; how many they are."""
-    count = 0
-    for i in range(s.choice[b]):
-        if s.nodes[np.uint64(s.eligible[b, i])].group == group:
-            s.pooled[count] = s.eligible[b, i]
-            count += 1
-    return count
+    return assign(s, r, b, chosen)
 
 
 @inline

@@ -10,11 +10,13 @@ config.cluster.v3.OutlierDetection; Envoy 1.31, Load balancing, Panic threshold.
 
 from math import sqrt
 
+from simulator.engine.chance import below
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.actions import DOWN, DRAINING, PAUSED, REMOVED, STARTING
+from simulator.systems.load_balancer.kernel.proxy_queue import signal_free
 from simulator.systems.load_balancer.kernel.scheduling import later, plain
 from simulator.systems.load_balancer.kernel.server_health import (
-    BALANCER_BITS, CHECK, CHECK_BACK, CHECK_LATE, CHECK_THERE, SERVER_BITS, SWEEP,
+    BALANCER_BITS, CHECK, CHECK_BACK, CHECK_LATE, CHECK_REFUSED, CHECK_THERE, SERVER_BITS, SWEEP,
 )
 from simulator.systems.load_balancer.kernel.servers import changed
 from simulator.systems.load_balancer.kernel.zones import further, share_out
@@ -29,20 +31,21 @@ ROUNDING = 1e-9
 def choose(s, b):
     """Write down anew which servers balancer b may choose: those not known to be down nor ejected; in a panic, all."""
     c, healthy, there = s.cells[0], 0, 0
+    backup = uses_backups(s, b) if s.rules[0].selects else 0
     for server in range(len(s.nodes)):
-        if is_member(s, server):
+        if is_member(s, server) and s.nodes[server].backup == backup:
             there += 1
-            if s.standing[b, server].down == 0 and s.standing[b, server].ejected == 0:
+            if is_healthy(s, b, server):
                 s.eligible[b, healthy] = server
                 healthy += 1
     panics = healthy < s.guards[0].panic_share * there
     if panics:
         healthy = 0
         for server in range(len(s.nodes)):
-            if is_member(s, server):
+            if is_member(s, server) and s.nodes[server].backup == backup:
                 s.eligible[b, healthy] = server
                 healthy += 1
-    s.choice[b] = healthy
+    s.choice[b] = min(healthy, 1) if backup and s.policy[0].first_backup and not panics else healthy
     if s.rules[0].zoned:
         share_out(s, b, panics)
     c.stale, c.room = 1, 0
@@ -52,7 +55,25 @@ def choose(s, b):
 @plain
 def is_member(s, server):
     """Whether a server belongs to those that requests are spread over."""
-    return s.nodes[server].state != REMOVED and s.nodes[server].state != DRAINING
+    return s.nodes[server].state != REMOVED and s.nodes[server].state != DRAINING and s.nodes[server].disabled == 0
+
+
+@plain
+def is_healthy(s, b, server):
+    """Whether a server is a member that balancer b has neither marked down nor ejected."""
+    return is_member(s, server) and s.standing[b, server].down == 0 and s.standing[b, server].ejected == 0
+
+
+@plain
+def uses_backups(s, b):
+    """1 if the only healthy servers are backup servers, else 0."""
+    found = 0
+    for server in range(len(s.nodes)):
+        if is_healthy(s, b, server):
+            if s.nodes[server].backup == 0:
+                return 0
+            found = 1
+    return found
 
 
 @plain
@@ -66,7 +87,11 @@ def begin_checks(s, c):
     if guard.checks:
         for i in range(every):
             b, server = i // (servers - c.watched), c.watched + i % (servers - c.watched)
-            later(s, c, c.now + guard.check_interval * (i + 1) // every, CHECK, b << SERVER_BITS | server)
+            first = guard.check_interval * (i + 1) // every
+            if guard.after_result:  # as in a proxy that was started at an unknown time
+                first = (first + below(guard.check_out_key, -2, guard.check_interval)) % guard.check_interval
+            if s.groups[s.nodes[server].group].unchecked == 0:
+                later(s, c, c.now + first, CHECK, b << SERVER_BITS | server)
     c.watched = servers
 
 
@@ -95,7 +120,8 @@ def send_check(s, b, server):
     what = standing.check << NUMBER | b << SERVER_BITS | server
     # The timeout is scheduled first: where it equals the interval, the next check would otherwise make it stale.
     later(s, c, c.now + guard.check_timeout, CHECK_LATE, what)
-    later(s, c, c.now + guard.check_interval, CHECK, b << SERVER_BITS | server)
+    if guard.after_result == 0:
+        later(s, c, c.now + guard.check_interval, CHECK, b << SERVER_BITS | server)
     there = c.now + further(s, b, server)
     if leg.law != laws.NO_DELAY:
         there += laws.delay(leg.law, leg.a, leg.b, guard.check_out_key, what)
@@ -107,14 +133,16 @@ def send_check(s, b, server):
 
 @plain
 def answer_check(s, b, server, what):
-    """A check reaches its server, which answers unless it is down or paused."""
+    """A check reaches its server, which answers unless it is down or paused. The kernel of a paused server still accepts connections."""
     c, guard, node, leg = s.cells[0], s.guards[0], s.nodes[server], s.legs[SERVER_BACK]
-    if node.state == DOWN or node.state == PAUSED or node.state == STARTING:
+    refused = node.state == DOWN or node.state == STARTING
+    if (refused and guard.fail_on_refusal == 0) or (node.state == PAUSED and guard.connect_only == 0):
         return
-    back = further(s, b, server) + max(c.now, node.served_to) + laws.whole(guard.check_answer * node.stretch)
+    back = c.now if refused or guard.connect_only else max(c.now, node.served_to) + laws.whole(guard.check_answer * node.stretch)
+    back += further(s, b, server)
     if leg.law != laws.NO_DELAY:
         back += laws.delay(leg.law, leg.a, leg.b, guard.check_back_key, what)
-    later(s, c, back, CHECK_BACK, what)
+    later(s, c, back, CHECK_REFUSED if refused else CHECK_BACK, what)
 
 
 @plain
@@ -133,9 +161,21 @@ def end_check(s, b, server, number, passed):
         standing.down = 0
         start_slowly(s, b, server)
         choose(s, b)
+        if s.rules[0].selects:
+            signal_free(s, b, server)
+    if guard.after_result:
+        later(s, s.cells[0], s.cells[0].now + next_interval(guard, standing), CHECK, b << SERVER_BITS | server)
     if passed and standing.down == 0 and standing.ejected and guard.check_unejects:
         take_back(standing)
         choose(s, b)
+
+
+@plain
+def next_interval(guard, standing):
+    """The time from the end of a check to the next one."""
+    if standing.down:
+        return guard.fast_interval if standing.passes > 0 else guard.down_interval
+    return guard.fast_interval if standing.fails > 0 else guard.check_interval
 
 
 @plain

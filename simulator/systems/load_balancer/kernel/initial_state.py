@@ -13,8 +13,10 @@ from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING
 from simulator.parts.jit.records import MESSAGE, empty_tree, rebuild
 from simulator.systems.load_balancer.actions import UP
+from simulator.systems.load_balancer.config.weights import set_weight, strategy_params
 from simulator.systems.load_balancer.config.workload import by_zone, drawn, names, own_groups, routes
 from simulator.systems.load_balancer.kernel.balancer_arrays import is_fronted, new_fronts
+from simulator.systems.load_balancer.kernel.proxy_state import NO_SOURCES, PER_SERVER, empty_lines, new_policy, selects_per_request
 from simulator.systems.load_balancer.kernel.server_health import STANDING, new_bucket, new_guard, new_standing, new_watch
 from simulator.systems.load_balancer.kernel.workspace import borrowed
 from simulator.systems.load_balancer.layout import (
@@ -22,7 +24,7 @@ from simulator.systems.load_balancer.layout import (
     ROW, RULES, SLOT, UPSTREAM, WARM_STEPS, State, empty_pool, empty_strategy_memory,
 )
 
-PLACEMENTS = ("in_turn", "at_random", "by_source", "dns", "anycast")
+PLACEMENTS = ("in_turn", "at_random", "by_source", "dns", "anycast", "in_runs")
 RETRIERS = ("balancer", "client")
 CANCELS = ("never", "on_answer", "on_start")
 STREAMS = ("arrivals", "service", "strategy", "source", "placement", "backoff", "stop", "episode", "members", "cancel", "think", "class")
@@ -90,13 +92,15 @@ def _unsown(config, asked: np.ndarray, keep: bool) -> State:
         weight=np.zeros((balancers, 0)), standing=np.zeros((balancers, 0), STANDING), watch=new_watch(config),
         bucket=new_bucket(config), guards=new_guard(config), truth=truth,
         upstream=np.zeros((balancers, 0), UPSTREAM),
+        policy=new_policy(config), lines=empty_lines(balancers, PER_SERVER * selects_per_request(config)), sources=NO_SOURCES,
         resolved=np.zeros(config.sources.population if config.balancers.placement == "dns" else 0, RESOLVED),
         table=np.zeros((routes(config), config.sources.population if strategy.cookies else 0), np.int64),
         memory=np.stack([memory] * routes(config)), shared=np.stack([shared] * routes(config)),
-        params=_floats(strategy.params(config.strategy), 16))
+        params=_floats(strategy_params(config), 16))
     state = with_servers(state, [(s.speed, s.slots, s.queue_limit, index) for s, index in servers], 0)
     state.eligible[:], state.choice[:] = np.arange(len(servers)), len(servers)
-    state.cells["refresh"] = state.rules["zoned"]
+    state.nodes["backup"], state.nodes["disabled"] = zip(*((group.backup, group.disabled) for group, _index in servers), strict=True)
+    state.cells["refresh"] = state.rules["zoned"] | state.rules["selects"]
     return state
 
 
@@ -126,6 +130,7 @@ def with_servers(state: State, servers: list[tuple], now_ns: int) -> State:
         pooled=np.zeros(first + count, np.int64), full_weight=np.concatenate([state.full_weight, weights]),
         weight=np.concatenate([state.weight, np.tile(weights, (balancers, 1))], axis=1),
         upstream=new_upstream(state, count),
+        lines=_joined(state.lines, empty_lines(balancers, count * int(state.rules["selects"][0])), 1),
         standing=_joined(state.standing, new_standing(balancers, count, now_ns if slowly else -1), 1))
 
 
@@ -173,8 +178,9 @@ def with_more_rows(state: State, rows: int) -> State:
 
 def with_table(state: State, strategy) -> State:
     """`state` with what the strategy builds of the servers that each balancer may choose now."""
-    key = int(state.rules["strategy_key"][0])
-    tables = [np.asarray(strategy.build(servers[:count], state.full_weight, state.params, key), np.int64)
+    key, everyone = int(state.rules["strategy_key"][0]), np.arange(len(state.nodes))
+    tables = [np.asarray(strategy.build(everyone if strategy.table_use == "fixed" else servers[:count], state.full_weight, state.params, key),
+                         np.int64)
               for servers, count in zip(state.eligible, state.choice.tolist(), strict=True)]
     table = np.zeros((len(tables), max(map(len, tables))), np.int64)
     for row, built in zip(table, tables, strict=True):
@@ -195,7 +201,8 @@ def _rules(config) -> np.ndarray:
     rules, strategy = np.zeros(1, RULES), named(config.strategy.name)
     rules["observes"], rules["serves"], rules["truthful"] = strategy.learns, strategy.serves, strategy.truthful
     rules["tables"] = strategy.build is not None
-    rules["fronted"] = is_fronted(config)
+    rules["fronted"], rules["selects"] = is_fronted(config), selects_per_request(config)
+    rules["narrows"] = rules["selects"] * (strategy.build is None or strategy.table_use != "whole")
     rules["balancers"], rules["placement"] = config.balancers.count, PLACEMENTS.index(config.balancers.placement)
     rules["lookup_ttl"] = laws.whole(config.balancers.ttl_s * S)
     rules["pooled"] = getattr(config.balancers.kind, "connections", None) is not None
@@ -221,14 +228,17 @@ def _rules(config) -> np.ndarray:
     rules["ordered"] = any(group.discipline != "fifo" for group in config.servers)
     rules["restless"] = any(group.stops.every_s or group.slowness.every_s or group.warm_up.factor > 1 for group in config.servers)
     rules["watchful"] = config.health.on or config.outliers.on
-    rules["timed"] = sum(rules[name] for name in ("several", "restless", "watchful", "fronted", "closed", "sheds")) > 0 or len(config.attacks) > 0
+    rules["timed"] = sum(rules[name] for name in ("several", "restless", "watchful", "fronted", "closed", "sheds", "selects")) + len(config.attacks) > 0
     return rules
 
 
 def _groups(config) -> np.ndarray:
     groups = np.zeros(len(config.servers), GROUP)
     for group, one in zip(groups, config.servers, strict=True):
-        group["zone"], group["weight"] = (one.zone - 1) % config.zones.count, one.weight or 0.0
+        group["zone"], group["weight"] = (one.zone - 1) % config.zones.count, set_weight(config, one) or 0.0
+        group["max_connections"], group["unchecked"] = one.max_connections or 0, one.unchecked
+        group["max_fails"] = config.passive.max_fails if one.max_fails is None else one.max_fails
+        group["fail_timeout"] = (config.passive.fail_timeout_ms if one.fail_timeout_ms is None else one.fail_timeout_ms) // 1000
         group["discipline"] = DISCIPLINES.index(one.discipline)
         group["stop_mean"], group["episode_mean"] = (one.stops.every_s or 0.0) * S, (one.slowness.every_s or 0.0) * S
         group["stop_law"] = laws.service_law(one.stops.length)[0]
@@ -313,6 +323,6 @@ def _grown_tree(state: State, slots: int) -> np.ndarray:
 
 
 def _floats(values, size: int) -> np.ndarray:
-    cells = np.zeros(size)
+    cells = np.zeros(max(size, len(values)))
     cells[: len(values)] = values
     return cells

@@ -57,7 +57,7 @@ def mirrored(state: State, strategy: Strategy) -> Mirrored:
     if isinstance(state, Mirrored):
         return state
     result = _mirrored(state, HELD, ("pick", "observe", "served"))
-    _attach_strategy(result.mirror.view, strategy, int(state.rules["tables"][0]), int(state.rules["strategy_key"][0]))
+    _attach_strategy(result.mirror.view, strategy, *(int(state.rules[name][0]) for name in ("tables", "narrows", "strategy_key")))
     return result
 
 
@@ -66,12 +66,12 @@ def whole(state: State) -> State:
     return State(*state) if isinstance(state, Mirrored) else state
 
 
-def _attach_strategy(s: Any, strategy: Strategy, tables: int, key: int) -> None:
+def _attach_strategy(s: Any, strategy: Strategy, tables: int, narrows: int, key: int) -> None:
     """Attach the strategy's functions to the view `s`: the interpreted equivalent of strategy_calls.py."""
     convert = _identity if all(map(only_indexes, (strategy.pick, strategy.observe, strategy.served))) else np.asarray
 
     def pick(draws: int, source: int, b: int, route: int, count: int) -> int:
-        servers = s.pooled if route > 0 else s.eligible[b]
+        servers = s.pooled if route > 0 or narrows else s.eligible[b]
         return int(strategy.pick(
             draws, s.cells[0].now, source, convert(servers), count, convert(s.in_flight[b]), convert(s.weight[b]), convert(s.truth.whole),
             convert(s.table[b * tables + route]), convert(s.memory[route][b].whole), convert(s.shared[route][b]), convert(s.params), key))

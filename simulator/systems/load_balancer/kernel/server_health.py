@@ -8,6 +8,7 @@ from simulator.parts.jit.records import record as _record
 
 GUARD = _record(
     "checks check_interval check_timeout rise fall check_answer check_unejects "
+    "after_result fast_interval down_interval connect_only fail_on_refusal "
     "outliers consecutive sweep base_ejection longest_ejection success_rate minimum_hosts request_volume "
     "always_one slow_start in_flight_most retries_most shed_after shed_interval zones routing zone_least",
     "ejected_share deviations panic_share aggression least_weight rate burst bucket_share bucket_rate bucket_most",
@@ -16,10 +17,12 @@ GUARD = _record(
 """What a Config says about resilience. Times in ns, rates in 1/ns; -1 where a thing is off.
 checks, outliers: whether there are any; always_one: ejected whatever the share says; check_answer: how long a server of speed 1 takes to answer a check."""
 
-STANDING = _record("down passes fails check waits since consecutive ejected ejections ejected_at right whole")
+STANDING = _record("down passes fails check waits since consecutive ejected ejections ejected_at right whole "
+                   "failures failed_at checked_at suspended")
 """What one balancer thinks of one server. down: known to be; passes, fails: of the last checks, in a row; check: number
 of the last; waits: for its answer; since: when the server came (back), while it starts slowly (-1: it does not);
-consecutive: errors in a row; ejections: how often of late; right, whole: answers since the last sweep."""
+consecutive: errors in a row; ejections: how often of late; right, whole: answers since the last sweep; failures .. suspended: see
+kernel/passive_checks.py."""
 
 WATCH = _record("ramping filled", "tokens local_share")
 """What a balancer remembers. ramping: servers that start slowly; tokens: of its rate limit, as of the time `filled`;
@@ -28,8 +31,9 @@ local_share: of its requests that stay in its zone (-1: it takes no notice of zo
 BUCKET = _record("filled", "tokens")
 """The budget of retries as a bucket of tokens."""
 
-CHECK, CHECK_THERE, CHECK_BACK, CHECK_LATE, SWEEP = range(16, 21)
-"""kind of an event in the heap: a check sets out, reaches its server, is answered, is given up; outliers are looked for."""
+CHECK, CHECK_THERE, CHECK_BACK, CHECK_LATE, SWEEP, CHECK_REFUSED = range(16, 22)
+"""kind of an event in the heap: a check sets out, reaches its server, is answered, is given up; outliers are looked for;
+a check is refused."""
 SERVER_BITS, BALANCER_BITS = 10, 6
 ROUTINGS = ("any", "local", "aware")
 ANY_ZONE, LOCAL_FIRST, ZONE_AWARE = range(3)
@@ -61,6 +65,9 @@ def new_guard(config) -> np.ndarray:
 def _read_health(guards: np.ndarray, health) -> None:
     guards["checks"], guards["rise"], guards["fall"] = health.on, health.rise, health.fall
     guards["check_interval"], guards["check_timeout"] = laws.whole(health.interval_ms * MS), laws.whole(health.timeout_ms * MS)
+    guards["after_result"], guards["connect_only"], guards["fail_on_refusal"] = health.after_result, health.connect_only, health.fail_on_refusal
+    guards["fast_interval"] = laws.whole((health.fast_interval_ms or health.interval_ms) * MS)
+    guards["down_interval"] = laws.whole((health.down_interval_ms or health.interval_ms) * MS)
     guards["check_answer"] = laws.whole(health.answer_ms * MS)
 
 

@@ -26,6 +26,7 @@ class Rules(Protocol):
     """The constants of a run."""
 
     tables: int
+    narrows: int
     strategy_key: int
 
 
@@ -51,7 +52,7 @@ def pick(function: Pick) -> Callable[[StrategyState, int, int, int, int, int], i
     def call(s: StrategyState, draws: int, source: int, b: int, route: int, count: int) -> int:
         c, rules = s.cells[0], s.rules[0]
         balancer, group = np.uint64(b), np.uint64(route)
-        servers = s.pooled if route > 0 else s.eligible[balancer]
+        servers = s.pooled if route > 0 or rules.narrows else s.eligible[balancer]
         return function(draws, c.now, source, servers, count, s.in_flight[balancer], s.weight[balancer], s.truth,
                         s.table[np.uint64(b * rules.tables + route)], s.memory[group, balancer], s.shared[group, balancer], s.params,
                         rules.strategy_key)

@@ -7,12 +7,15 @@ from simulator.systems.load_balancer.kernel.attempts import another_attempt, goe
 from simulator.systems.load_balancer.kernel.balancers import fail_over, idle, is_lost
 from simulator.systems.load_balancer.kernel.completion import end_request, forget
 from simulator.systems.load_balancer.kernel.health_checks import watch_servers
+from simulator.systems.load_balancer.kernel.proxy_queue import dispatch, expire
+from simulator.systems.load_balancer.kernel.retry_targets import release_slot
 from simulator.systems.load_balancer.kernel.scheduling import plain
 from simulator.systems.load_balancer.kernel.server_health import CHECK
 from simulator.systems.load_balancer.kernel.server_queues import cancel, shed_next
 from simulator.systems.load_balancer.kernel.servers import server_event
 from simulator.systems.load_balancer.layout import (
-    BALANCER, CANCEL, FAILOVER, HEDGE, IDLE, IN_SYSTEM, LOST, RETRY, SHEDDING, STOP, STRIKE, THOUGHT, TIMED_OUT, TRY_TIMEOUT, WAITING,
+    BALANCER, CANCEL, DISPATCH, FAILOVER, HEDGE, IDLE, IN_SYSTEM, LOST, QUEUE_TIMEOUT, RETRY, SHEDDING, SLOT_RELEASE, STOP, STRIKE, THOUGHT,
+    TIMED_OUT, TRY_TIMEOUT, WAITING,
 )
 
 
@@ -29,6 +32,13 @@ def fire(s, kind, what, sequence):
         return np.uint64(0), WAITING
     if kind >= CHECK:
         watch_servers(s, kind, what)
+        return np.uint64(0), WAITING
+    if kind == DISPATCH:
+        return dispatch(s)
+    if kind == QUEUE_TIMEOUT:
+        return expire(s, np.uint64(what), sequence)
+    if kind == SLOT_RELEASE:
+        release_slot(s, what)
         return np.uint64(0), WAITING
     if kind == SHEDDING:
         return shed_next(s, what)

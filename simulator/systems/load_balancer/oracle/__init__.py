@@ -15,16 +15,19 @@ from simulator.parts.balancing.strategies import strategies
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.actions.autoscaler import Autoscaler, Seen
 from simulator.systems.load_balancer.actions.effects import check
+from simulator.systems.load_balancer.config.weights import strategy_params
 from simulator.systems.load_balancer.config.workload import own_groups, routes
 from simulator.systems.load_balancer.kernel.balancers import BALANCER_FROM
+from simulator.systems.load_balancer.kernel.proxy_state import recorded_sources
 from simulator.systems.load_balancer.layout import (
-    CANCELLED, CRASHED, IN_SYSTEM, LEGS, NO_SERVER, OK, OUTCOMES, OVERFLOW, REFUSED, REJECTED, ROW, TIMED_OUT, empty_strategy_memory,
+    CANCELLED, CRASHED, IN_SYSTEM, LEGS, OK, OUTCOMES, REFUSED, REJECTED, ROW, TIMED_OUT, empty_strategy_memory,
 )
 from simulator.systems.load_balancer.oracle.arrivals import Sending
 from simulator.systems.load_balancer.oracle.attempts import Attempt, Trying
 from simulator.systems.load_balancer.oracle.balancers import Fronting
 from simulator.systems.load_balancer.oracle.connections import Upstream
 from simulator.systems.load_balancer.oracle.health_checks import Guarding
+from simulator.systems.load_balancer.oracle.proxy import Proxy
 from simulator.systems.load_balancer.oracle.server_queues import Queueing
 from simulator.systems.load_balancer.oracle.server_truth import Knowing
 from simulator.systems.load_balancer.oracle.servers import Server, Serving
@@ -41,10 +44,11 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
         self.rows: list[tuple] = []
         self.totals = [0] * len(OUTCOMES)
         self._make_servers(config, seed)
+        self.proxy, self._sources = Proxy(self, config, seed), recorded_sources(config, inputs).tolist()
         balancers, self._own_groups = config.balancers.count, own_groups(config)
         self.in_flight = [[0] * len(self.servers) for _ in range(balancers)]
         self._strategy = strategies()[config.strategy.name]
-        self._params = [float(value) for value in self._strategy.params(config.strategy)]
+        self._params = list(strategy_params(config))
         memory, shared, self.truth = empty_strategy_memory(len(self.servers), balancers)
         self.memory, self._shared = np.stack([memory] * routes(config)), [shared.tolist() for _ in range(routes(config))]
         self.truth = self.truth[:0]
@@ -138,40 +142,17 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
             self._watch(request)
         if request.of.made < self._fan_out:
             self._one_more_part(request.of)
-        request.answer, b = self._turned_away(request), request.balancer
+        request.answer = self._turned_away(request)
         if request.answer:
             return self._pass_on(request)
-        eligible = self._eligible(b)
-        request.route = 0
-        if request.group is not None:
-            eligible = [index for index in eligible if self.servers[index].group.index == request.group - 1]
-            request.route = 1 + self._own_groups.index(request.group)
-        elif not self._routed:
-            eligible = self._in_zone(b, request, eligible)
-        if not eligible:
-            request.answer = NO_SERVER
-            return self._pass_on(request)
-        pinned = self._pinned(request, eligible)
-        server = pinned if pinned is not None else self._strategy.pick(
-            request.draws, self.now_ns, request.source, eligible, len(eligible), self.in_flight[b], self._weights[b], self.truth,
-            self._cookies[request.route] if self._cookies else self._tables[b], self.memory[request.route, b],
-            self._shared[request.route][b], self._params, self._keys["strategy"])
-        if not self._has_room(b, server):
-            request.answer = OVERFLOW
-            return self._pass_on(request)
-        request.server = server
-        self._pin(request)
-        self.in_flight[b][request.server] += 1
-        request.in_flight, request.picked = True, self.now_ns
-        self.fronts[b].flying.append(request)
-        self._tie(request)
-        self._take_connection(request)
+        self.proxy.accept(request, self._is_own(request))
 
     def _build_table(self) -> None:
         build = self._strategy.build
         if not self._strategy.cookies:
             weights = [server.weight for server in self.servers]
-            self._tables = [build(self._eligible(b), weights, self._params, self._keys["strategy"]) if build else []
+            everyone = list(range(len(weights))) if self._strategy.table_use == "fixed" else []
+            self._tables = [build(everyone or self._eligible(b), weights, self._params, self._keys["strategy"]) if build else []
                             for b in range(len(self._weights))]
 
     def _join(self, _push: int, request: Attempt) -> None:
@@ -241,6 +222,7 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
         b, request.in_flight = request.balancer, False
         self.fronts[b].flying.remove(request)
         self.in_flight[b][request.server] -= 1
+        self.proxy.ended(request, outcome, outcome == TIMED_OUT and request.given_up and not self._at_client)
         if outcome == CANCELLED:
             return
         self._note_answer(b, request.server, outcome)
@@ -326,7 +308,7 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
             self.servers[index].state = "up"
             self._forget_notes(self.servers[index])
             self._begin_life(self.servers[index])
-            if not self._health.on:
+            if not self._health.on or self.servers[index].group.options.unchecked:
                 self._notice(index, False)
 
     def _scale(self) -> None:
@@ -346,6 +328,7 @@ class Oracle(Sending, Serving, Queueing, Trying, Guarding, Knowing, Fronting, Up
 
     def _do_add_server(self, _index: int, speed: float, slots: int) -> None:
         self.servers.append(Server(len(self.servers), speed, slots, None, self._groups[0]))
+        self.servers[-1].options = self.servers[-1].options.model_copy(update={"backup": False, "disabled": False})
         self._add_standing(self.servers[-1])
         for counts in self.in_flight:
             counts.append(0)

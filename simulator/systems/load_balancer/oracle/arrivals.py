@@ -71,7 +71,8 @@ class Sending:
 
     def _send(self, push: int, _request) -> None:
         if push == self._arrival:
-            self._send_next(source_of(self._rules, self._next_k))
+            recorded = self._sources[0]
+            self._send_next(recorded[self._next_k] if recorded else source_of(self._rules, self._next_k))
 
     def _send_next(self, source: int) -> None:
         law, parameters = self._service

@@ -32,6 +32,7 @@ class Attempt:
         self.settled = False
         self.gathered = IN_SYSTEM
         self.retry_timer = self.hedge_timer = 0
+        self.tried, self.stays, self.avoids = set(), None, None
 
     @property
     def draws(self) -> int:
@@ -45,7 +46,7 @@ class Trying:
     def _read_rules(self, config, seed: int) -> None:
         retries, hedging = config.retries, config.hedging
         self._rules = SimpleNamespace(
-            balancers=config.balancers.count, placement=("in_turn", "at_random", "by_source", "dns", "anycast").index(config.balancers.placement),
+            balancers=config.balancers.count, placement=("in_turn", "at_random", "by_source", "dns", "anycast", "in_runs").index(config.balancers.placement),
             population=config.sources.population, skew=config.sources.skew, source_key=key(seed, "source"),
             placement_key=key(seed, "placement"))
         self._tries, self._at_client = 1 + retries.retries, retries.retrier == "client" and config.fan_out == 1
@@ -79,9 +80,9 @@ class Trying:
         request.pending -= 1
         if answer != OK and request.pending > 0:
             return True
-        if answer != OK and request.made < self._tries and OUTCOMES[answer] in self._retries.retry_on:
+        if answer != OK and request.made < self._tries and OUTCOMES[answer] in self._retries.retry_on and self.proxy.may_retry(request):
             if self._within_budget():
-                self._try_later(request)
+                self._try_later(attempt, answer)
                 return True
         if answer == OK and self._cancels != "never":
             self._cancel_others(attempt)
@@ -95,10 +96,12 @@ class Trying:
             return self._retrying < max(self._retries.concurrent_at_least, budget * in_system) and self._withdraw()
         return (most is None or self._retrying < most) and self._withdraw()
 
-    def _try_later(self, request: Attempt) -> None:
+    def _try_later(self, failed: Attempt, answer: int) -> None:
+        request = failed.of
         longest = min((2.0**request.made - 1.0) * laws.whole(self._retries.backoff_ms * MS),
                       laws.whole(self._retries.backoff_most_ms * MS))
         wait = laws.whole(longest * uniform(self._backoff_key, request.k + (request.made << ATTEMPT_DRAWS)))
+        wait = self.proxy.plan_retry(failed, answer, wait)
         request.pending, request.open, request.hedge_timer = request.pending + 1, request.open + 1, 0
         self._retrying += 1
         request.retry_timer = self._later(self.now_ns + wait, self._retry, request)

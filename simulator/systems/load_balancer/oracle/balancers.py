@@ -266,11 +266,14 @@ class Fronting:
             lines = front.lines
             front.forget()
             front.epoch += 1
+            self.proxy.crashes[b] += 1
             self._lose_pending(lines)
             self.in_flight[b] = [0] * len(self.servers)
             self.memory[:, b] = 0.0
             for shared in self._shared:
                 shared[b] = [0.0] * len(shared[b])
+        for attempt in self.proxy.lose_queued(b):
+            self._later(self.now_ns, lambda _push, queued: self.resume(queued, False), attempt)
         self._announce_later(front)
         if standby:
             self._announce_later(front, laws.whole(kind.failover_s * S))

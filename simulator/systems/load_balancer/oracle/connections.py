@@ -7,7 +7,7 @@ from simulator.engine.chance import below
 from simulator.engine.clock import S
 from simulator.parts.load import laws
 from simulator.systems.load_balancer.kernel.routing import balancer_of
-from simulator.systems.load_balancer.layout import LOST
+from simulator.systems.load_balancer.layout import LOST, OVERFLOW
 
 
 class Line:
@@ -95,3 +95,72 @@ class Upstream:
         for _server, line in sorted(lines.items()):
             for attempt in line.waiting:
                 self._at(self.now_ns, self._next_sequence(), self._leave_line, attempt)
+
+    # For the Proxy
+
+    def options_of(self, server: int):
+        return self.servers[server].options
+
+    def rotation(self, b: int) -> list[int]:
+        return self._eligible(b)
+
+    def healthy_backups(self, b: int) -> list[int]:
+        backups = [index for index in self._healthy(b) if self.servers[index].options.backup]
+        return backups[:1] if self.proxy.config.first_backup_only else backups
+
+    def servers_on_route(self, attempt) -> list[int]:
+        eligible, attempt.route = self._eligible(attempt.balancer), 0
+        if attempt.group is not None:
+            attempt.route = 1 + self._own_groups.index(attempt.group)
+            return [index for index in eligible if self.servers[index].group.index == attempt.group - 1]
+        return eligible if self._routed else self._in_zone(attempt.balancer, attempt, eligible)
+
+    def hash_key(self, attempt) -> int:
+        return self._sources[1][attempt.k] if attempt.k < len(self._sources[1]) else attempt.source
+
+    def ask_strategy(self, attempt, candidates: list[int]) -> int:
+        b, pinned = attempt.balancer, self._pinned(attempt, candidates)
+        if self._strategy.build and self._strategy.table_use == "whole":
+            candidates = self._eligible(b)
+        return pinned if pinned is not None else int(self._strategy.pick(
+            attempt.draws, self.now_ns, self.hash_key(attempt), candidates, len(candidates), self.in_flight[b], self._weights[b], self.truth,
+            self._cookies[attempt.route] if self._cookies else self._tables[b], self.memory[attempt.route, b],
+            self._shared[attempt.route][b], self._params, self._keys["strategy"]))
+
+    def send_to(self, attempt, server: int) -> None:
+        b = attempt.balancer
+        if not self._has_room(b, server):
+            return self.fail(attempt, OVERFLOW)
+        attempt.server = server
+        self._pin(attempt)
+        self.in_flight[b][server] += 1
+        attempt.in_flight, attempt.picked = True, self.now_ns
+        self.fronts[b].flying.append(attempt)
+        self._tie(attempt)
+        self._take_connection(attempt)
+
+    def fail(self, attempt, outcome: int) -> None:
+        attempt.answer = outcome
+        self._pass_on(attempt)
+
+    def stop_timeout(self, attempt) -> None:
+        if not self._at_client:
+            attempt.try_timer = 0
+
+    def resume(self, attempt, timed_out: bool) -> bool:
+        """An attempt has left its queue: whether it goes on to a server."""
+        attempt.answer = OVERFLOW if timed_out else attempt.answer
+        if not self._awaited(attempt):
+            self._release(attempt)
+        elif self._is_lost(attempt):
+            self._at_once(attempt, LOST)
+        elif timed_out:
+            self._pass_on(attempt)
+        else:
+            if not self._at_client and self._try_timeout is not None:
+                attempt.try_timer = self._later(self.now_ns + self._try_timeout, self._run_out, attempt)
+            return True
+        return False
+
+    def after(self, ns: int, event) -> None:
+        self._soon(ns, lambda _push, _what: event(), None)

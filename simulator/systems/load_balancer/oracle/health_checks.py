@@ -44,19 +44,31 @@ class Guarding:
     # Who may be chosen
 
     def _members(self) -> list[int]:
-        return [index for index, server in enumerate(self.servers) if server.state not in ("draining", "removed")]
+        return [index for index, server in enumerate(self.servers) if server.state not in ("draining", "removed") and not server.options.disabled]
+
+    def _healthy(self, b: int) -> list[int]:
+        return [index for index in self._members() if not self._standing[b][index].down and not self._standing[b][index].ejected]
+
+    def _tier(self, b: int) -> tuple[list[int], list[int]]:
+        """(members, healthy members) of the primary servers, or of the backup servers if only those are healthy."""
+        if not self.proxy.has_backups:
+            return self._members(), self._healthy(b)
+        backup = {self.servers[index].options.backup for index in self._healthy(b)} == {True}
+        return tuple([index for index in servers if self.servers[index].options.backup == backup] for servers in (self._members(), self._healthy(b)))
 
     def _eligible(self, b: int) -> list[int]:
-        members = self._members()
-        healthy = [index for index in members if not self._standing[b][index].down and not self._standing[b][index].ejected]
-        return members if len(healthy) < self._panic * len(members) else healthy
+        members, healthy = self._tier(b)
+        if len(healthy) < self._panic * len(members):
+            return members
+        return self.healthy_backups(b) if healthy and self.servers[healthy[0]].options.backup else healthy
 
     def _in_zone(self, b: int, attempt, eligible: list[int]) -> list[int]:
         """Those of the servers to choose from that are in the zone an attempt goes to."""
-        zones, members, home = self._zones, self._members(), b % self._zones.count
-        healthy = [index for index in members if not self._standing[b][index].down and not self._standing[b][index].ejected]
+        if self._zones.routing == "any":
+            return eligible
+        zones, (members, healthy), home = self._zones, self._tier(b), b % self._zones.count
         local = [index for index in eligible if self.servers[index].zone == home]
-        if zones.routing == "any" or self._strategy.build or len(healthy) < self._panic * len(members):
+        if self._strategy.build or len(healthy) < self._panic * len(members):
             return eligible
         if not local or local == eligible or (zones.routing == "aware" and len(eligible) < zones.min_cluster_size):
             return eligible
@@ -98,8 +110,13 @@ class Guarding:
             for b in balancers:
                 self._soon(_ns(self._outliers.interval_ms), self._sweep, b)
         pairs = [(b, server) for b in balancers for server in new] if self._health.on else []
+        interval = _ns(self._health.interval_ms)
         for i, pair in enumerate(pairs):
-            self._soon(_ns(self._health.interval_ms) * (i + 1) // len(pairs), self._check, pair)
+            first = interval * (i + 1) // len(pairs)
+            if self._health.after_result:
+                first = (first + below(self._check_keys["out"], -2, interval)) % interval
+            if not self.servers[pair[1]].options.unchecked:
+                self._soon(first, self._check, pair)
 
     def _soon(self, ns: int, happen, what) -> None:
         self._at(self.now_ns + ns, self._next_sequence(), happen, what)
@@ -118,14 +135,20 @@ class Guarding:
         standing.check, standing.waits = standing.check + 1, True
         what = (b, server, standing.check)
         self._soon(_ns(self._health.timeout_ms), self._check_late, what)
-        self._soon(_ns(self._health.interval_ms), self._check, pair)
+        if not self._health.after_result:
+            self._soon(_ns(self._health.interval_ms), self._check, pair)
         if self._delays["server_out"][0] == laws.NO_DELAY and self._further(b, server) == 0:
             return self._check_there(0, what)
         self._soon(self._check_delay("out", what), self._check_there, what)
 
     def _check_there(self, _push: int, what: tuple) -> None:
         server = self.servers[what[1]]
-        if server.state in ("up", "draining"):
+        if server.state in ("down", "starting"):
+            if self._health.fail_on_refusal:
+                self._soon(self._check_delay("back", what), self._check_late, what)
+        elif self._health.connect_only and server.state != "removed":
+            self._soon(self._check_delay("back", what), self._check_back, what)
+        elif server.state in ("up", "draining"):
             stopped = max(0, server.stopped_until - self.now_ns)
             work = laws.whole(_ns(self._health.answer_ms) * server.stretch)
             self._soon(stopped + work + self._check_delay("back", what), self._check_back, what)
@@ -147,6 +170,11 @@ class Guarding:
             standing.down = True
         elif standing.down and standing.passes >= self._health.rise:
             self._comes_back(standing)
+            self.proxy.signal(b, server)
+        if self._health.after_result:
+            settled = standing.passes == 0 if standing.down else standing.fails == 0
+            special = (self._health.down_interval_ms if standing.down else None) if settled else self._health.fast_interval_ms
+            self._soon(_ns(special or self._health.interval_ms), self._check, (b, server))
         if passed and not standing.down and standing.ejected and self._outliers.check_unejects:
             standing.ejected, standing.consecutive = False, 0
         self._build_table()

@@ -12,6 +12,7 @@ class Server:
 
     def __init__(self, index: int, speed: float, slots: int, limit: int | None, group: "Group"):
         self.index, self.speed, self.slots, self.limit, self.group = index, speed, slots, limit, group
+        self.options = group.options
         self.slow = self.episode = self.warm = 1.0
         self.discipline, self.zone = group.options.discipline, group.zone
         self.state = "up"
@@ -31,7 +32,7 @@ class Server:
     @property
     def weight(self) -> float:
         """How much it is to get, by its group or by its capacity."""
-        return self.group.options.weight or self.speed * self.slots
+        return self.options.weight or (1.0 if self.group.equal_weights else self.speed * self.slots)
 
     @property
     def shares(self) -> bool:
@@ -73,7 +74,8 @@ class Server:
 class Group:
     """What the servers of a group have in common."""
 
-    def __init__(self, index: int, options, zones: int):
+    def __init__(self, index: int, options, zones: int, equal_weights: bool):
+        self.equal_weights = equal_weights
         self.index, self.options, self.zone = index, options, (options.zone - 1) % zones
         self.slowed, self.episodes = False, 0
 
@@ -83,7 +85,7 @@ class Serving:
 
     def _make_servers(self, config, seed: int) -> None:
         self._stop_key, self._episode_key, self._members_key = (key(seed, name) for name in ("stop", "episode", "members"))
-        self._groups = [Group(index, options, config.zones.count) for index, options in enumerate(config.servers)]
+        self._groups = [Group(index, options, config.zones.count, config.equal_weights) for index, options in enumerate(config.servers)]
         self.servers: list[Server] = []
         for group in self._groups:
             for _ in range(group.options.count):

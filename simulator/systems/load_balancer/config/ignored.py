@@ -1,0 +1,52 @@
+"""Finds settings that have no effect with the chosen strategy or the other options."""
+
+from collections.abc import Callable, Iterator
+from dis import get_instructions
+
+from simulator.engine.words import N_
+from simulator.parts.balancing.strategies import Strategy, named
+from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.config.proxy import PassiveChecks
+from simulator.systems.load_balancer.config.weights import has_unequal_weights, uses_weights
+from simulator.systems.load_balancer.config.workload import by_zone
+
+WEIGHTS = N_("The strategy “{strategy}” ignores server weights. To use them, choose a weighted strategy such as smooth weighted round "
+             "robin or weighted least connections.")
+SLOW_START = N_("The strategy “{strategy}” ignores slow start: a restarted server gets its full share of requests at once.")
+ZONES = N_("Zone routing is ignored, because the strategy “{strategy}” uses one lookup table or request classes have their own servers.")
+TARGET = N_("The retry target is ignored, because it applies only to retries by the balancer.")
+PASSIVE = N_("max_fails and fail_timeout are ignored, because passive health checks are off.")
+QUEUE = N_("The proxy queue's limit and timeout are ignored, because the queue is off.")
+INTERVALS = N_("The health check intervals for servers in transition or down are ignored, because checks start at a fixed rate.")
+
+PICK_WEIGHT, BUILD_WEIGHT = 6, 1
+"""The position of `weight` among the arguments of a strategy's functions."""
+
+
+def ignored_settings(config: Config) -> Iterator[tuple[str, dict[str, str]]]:
+    """(sentence, translatable values) for each setting that is ignored."""
+    strategy, health, queue = named(config.strategy.name), config.health, config.queue
+    ramps = uses_weights(config) and _reads(strategy.pick, PICK_WEIGHT)
+    per_server = any(group.max_fails is not None or group.fail_timeout_ms is not None for group in config.servers)
+    for sentence, applies in (
+        (WEIGHTS, has_unequal_weights(config) and not _is_weighted(strategy)),
+        (SLOW_START, config.slow_start.window_ms is not None and not ramps),
+        (ZONES, config.zones.routing != "any" and config.zones.count > 1 and not by_zone(config)),
+        (TARGET, config.retries.target != "any" and config.retries.retrier == "client"),
+        (PASSIVE, not config.passive.on and (per_server or config.passive != PassiveChecks())),
+        (QUEUE, not queue.on and (queue.limit is not None or queue.timeout_ms is not None)),
+        (INTERVALS, health.on and not health.after_result and bool(health.fast_interval_ms or health.down_interval_ms)),
+    ):
+        if applies:
+            yield sentence, {"strategy": strategy.title} if "{strategy}" in sentence else {}
+
+
+def _is_weighted(strategy: Strategy) -> bool:
+    return _reads(strategy.pick, PICK_WEIGHT) or (strategy.build is not None and _reads(strategy.build, BUILD_WEIGHT))
+
+
+def _reads(function: Callable[[], object], position: int) -> bool:
+    """Whether a function's code uses one of its arguments. This also works for users' own strategies, which declare nothing."""
+    name = function.__code__.co_varnames[position]
+    loaded = (step.argval for step in get_instructions(function) if "LOAD_FAST" in step.opname)
+    return name in function.__code__.co_cellvars or any(name in (value if isinstance(value, tuple) else (value,)) for value in loaded)

@@ -1,0 +1,91 @@
+"""Where and when a proxy retries. Compiled by Numba.
+
+NGINX tries each server once. HAProxy retries the same server and keeps its connection slot while it waits, so load-based strategies see a
+dead server as busy. With redispatch it avoids that server instead, without a wait unless the strategy hashes or only one server is left.
+
+Sources: NGINX 1.22, ngx_http_upstream.c; HAProxy 3.3, stream.h (stream_choose_redispatch) and backend.c (back_handle_st_cer).
+"""
+
+import numpy as np
+
+from simulator.systems.load_balancer.kernel.proxy_queue import is_eligible, signal_free
+from simulator.systems.load_balancer.kernel.proxy_state import REDISPATCH, SAME_SERVER, UNTRIED, WAIT_FOR_SERVER
+from simulator.systems.load_balancer.kernel.scheduling import later, plain
+from simulator.systems.load_balancer.kernel.server_health import BALANCER_BITS, SERVER_BITS
+from simulator.systems.load_balancer.kernel.state_types import Attempt, Kernel
+from simulator.systems.load_balancer.layout import REFUSED, SLOT_RELEASE
+
+SERVER_MASK, BALANCER_MASK = (1 << SERVER_BITS) - 1, (1 << BALANCER_BITS) - 1
+SERVERS_PER_WORD = 6
+"""A request's tried servers are packed into two words, SERVER_BITS each. It has at most 11 attempts."""
+
+
+@plain
+def note_tried(whole: Attempt, server: int) -> None:
+    """Add a server to those that a request has tried."""
+    if whole.tried_low >> (SERVER_BITS * (SERVERS_PER_WORD - 1)) == 0:
+        whole.tried_low = whole.tried_low << SERVER_BITS | (server + 1)
+    else:
+        whole.tried_high = whole.tried_high << SERVER_BITS | (server + 1)
+
+
+@plain
+def was_tried(whole: Attempt, server: int) -> bool:
+    """Whether a request has tried a server."""
+    low, high = whole.tried_low, whole.tried_high
+    while low > 0:
+        if low & SERVER_MASK == server + 1 or high & SERVER_MASK == server + 1:
+            return True
+        low, high = low >> SERVER_BITS, high >> SERVER_BITS
+    return False
+
+
+@plain
+def may_retry(s: Kernel, whole: Attempt) -> bool:
+    """Whether a request is within the retry deadline and, if each server is tried once, has fewer attempts than there are servers."""
+    policy = s.policy[0]
+    if 0 <= policy.within <= s.cells[0].now - whole.at_balancer:
+        return False
+    if policy.target != UNTRIED:
+        return True
+    enabled = 0
+    for server in range(len(s.nodes)):
+        enabled += 1 - s.nodes[server].disabled
+    return whole.made < enabled
+
+
+@plain
+def plan_retry(s: Kernel, failed: Attempt, whole: Attempt, answer: int, backoff: int) -> int:
+    """Decide where the retry of a failed attempt goes. Returns the time until it starts."""
+    c, policy, b, server = s.cells[0], s.policy[0], np.uint64(failed.balancer), failed.server
+    wait = backoff + (policy.wait if answer == REFUSED else 0)
+    whole.stays_at = whole.avoids = -1
+    if server < 0 or (policy.target != SAME_SERVER and policy.target != REDISPATCH):
+        return wait
+    if policy.target == REDISPATCH:
+        at_once = policy.when_full != WAIT_FOR_SERVER and s.choice[b] > 1
+        if at_once or is_redispatch_due(s, whole.made) or not is_eligible(s, b, server):
+            whole.avoids = server
+            return backoff if at_once else wait
+    whole.stays_at, whole.stays_on_route = server, failed.route
+    s.in_flight[b, server] += 1
+    later(s, c, c.now + wait, SLOT_RELEASE, (s.fronts[b].epoch << BALANCER_BITS | failed.balancer) << SERVER_BITS | server)
+    return wait
+
+
+@plain
+def is_redispatch_due(s: Kernel, retry: int) -> bool:
+    """Whether retry number `retry`, from 1, chooses a server again. A negative interval counts back from the last retry."""
+    every = s.policy[0].redispatch_every
+    if every < 0:
+        every = max(1, s.rules[0].tries + every)
+    return every > 0 and retry % every == 0
+
+
+@plain
+def release_slot(s: Kernel, what: int) -> None:
+    """A retry gives up the connection slot that it kept, just before it starts, unless its balancer has crashed since."""
+    b, server = (what >> SERVER_BITS) & BALANCER_MASK, what & SERVER_MASK
+    if s.fronts[b].epoch == what >> (SERVER_BITS + BALANCER_BITS):
+        s.in_flight[b, server] -= 1
+        signal_free(s, b, server)

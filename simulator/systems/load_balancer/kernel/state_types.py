@@ -1,0 +1,187 @@
+"""Static types for the fields of layout.State that typed kernel modules use. layout.py and proxy_state.py document the fields."""
+
+from collections.abc import MutableSequence, Sequence
+from typing import Protocol, TypeVar
+
+import numpy as np
+
+Row = np.uint64
+"""The index of an attempt in the pool. Unsigned indices spare compiled code the check for negative ones."""
+Index = int | np.uint64
+Item = TypeVar("Item")
+Record = TypeVar("Record", covariant=True)
+
+
+class Array(Protocol[Record]):
+    """A one-dimensional array of records."""
+
+    def __getitem__(self, index: Index, /) -> Record: ...
+
+    def __len__(self) -> int: ...
+
+
+class Grid(Protocol[Item]):
+    """A two-dimensional array, usually by balancer and server."""
+
+    shape: tuple[int, int]
+
+    def __getitem__(self, index: tuple[Index, Index], /) -> Item: ...
+
+    def __setitem__(self, index: tuple[Index, Index], value: Item, /) -> None: ...
+
+
+class Cells(Protocol):
+    """layout.CELLS."""
+
+    now: int
+    warm: int
+    dispatching: int
+
+
+class Rules(Protocol):
+    """layout.RULES."""
+
+    several: int
+    retrier: int
+    tries: int
+    fan_out: int
+    try_timeout: int
+    fronted: int
+    pooled: int
+    routed: int
+    zoned: int
+    cancels: int
+    narrows: int
+    strategy_key: int
+
+
+class Policy(Protocol):
+    """proxy_state.POLICY."""
+
+    queues: int
+    queue_limit: int
+    queue_timeout: int
+    max_in_flight: int
+    when_full: int
+    first_backup: int
+    passive: int
+    failures: int
+    target: int
+    redispatch_every: int
+    wait: int
+    within: int
+
+
+class Attempt(Protocol):
+    """layout.REQUEST."""
+
+    k: int
+    sent: int
+    at_balancer: int
+    picked: int
+    server: int
+    balancer: int
+    source: int
+    kind: int
+    route: int
+    stage: int
+    answer: int
+    attempt: int
+    made: int
+    next: int
+    in_flight: int
+    given_up: int
+    is_retry: int
+    try_timer: int
+    tried_low: int
+    tried_high: int
+    stays_at: int
+    stays_on_route: int
+    avoids: int
+    line: int
+    queued_at: int
+    queue_timer: int
+
+
+class Node(Protocol):
+    """layout.NODE."""
+
+    state: int
+    group: int
+    zone: int
+    sent: int
+    backup: int
+    disabled: int
+
+
+class Group(Protocol):
+    """layout.GROUP."""
+
+    max_connections: int
+    max_fails: int
+    fail_timeout: int
+
+
+class Kind(Protocol):
+    """layout.KIND."""
+
+    group: int
+    route: int
+
+
+class Front(Protocol):
+    """layout.FRONT."""
+
+    epoch: int
+    queued: int
+    signalled: int
+
+
+class Standing(Protocol):
+    """server_health.STANDING."""
+
+    down: int
+    ejected: int
+    failures: int
+    failed_at: int
+    checked_at: int
+    suspended: int
+
+
+class Guard(Protocol):
+    """server_health.GUARD."""
+
+    check_out_key: int
+
+
+class Line(Protocol):
+    """proxy_state.LINE."""
+
+    head: int
+    tail: int
+    length: int
+    freed: int
+
+
+class Kernel(Protocol):
+    """layout.State, as the kernel's functions see it."""
+
+    cells: Sequence[Cells]
+    rules: Sequence[Rules]
+    policy: Sequence[Policy]
+    guards: Sequence[Guard]
+    pool: Array[Attempt]
+    nodes: Array[Node]
+    groups: Array[Group]
+    kinds: Array[Kind]
+    fronts: Array[Front]
+    choice: Array[int]
+    pooled: MutableSequence[int]
+    eligible: Grid[int]
+    in_flight: Grid[int]
+    sources: Grid[int]
+    standing: Grid[Standing]
+    lines: Grid[Line]
+
+    def pick(self, draws: int, source: int, b: Index, route: int, count: int, /) -> int:
+        """Call the strategy."""

@@ -1,0 +1,33 @@
+"""The kernel agrees with its reference implementation, request by request, on everything that models NGINX and HAProxy."""
+
+import random
+
+import numpy as np
+import pytest
+
+from simulator.engine.clock import MS, S
+from tests.systems.load_balancer.drawn import drawn_proxy
+from tests.systems.load_balancer.twins import STRATEGIES, Recording, compare, drawn_actions, drawn_options
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("strategy", STRATEGIES, ids=lambda strategy: "-".join(map(str, strategy.values())))
+def test_kernel_and_oracle_agree_on_proxy_options(strategy):
+    finished = 0
+    for seed in range(1, 3):
+        draw = random.Random(f"proxy {strategy} {seed}")
+        finished += compare(drawn_proxy(draw, drawn_options(draw, strategy)), seed, drawn_actions(draw, 2 * S, 16), 2 * S)
+    assert finished > 40
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("column", ["asked", "hashed"])
+@pytest.mark.parametrize("strategy", ["nginx_hash", "haproxy_hash", "ring_hash"])
+def test_kernel_and_oracle_agree_on_recorded_sources(strategy, column):
+    draw = np.random.default_rng(1)
+    arrival = np.sort(draw.integers(0, S, 600))
+    recording = Recording(arrival - arrival[0], draw.integers(1, 10 * MS, 600))
+    setattr(recording, column, draw.integers(0, 40, 600) * 100_000_007 + (1 << 32))
+    options = {"arrivals": {"law": "recorded", "recording": "0" * 16}, "service": {"law": "recorded"}, "recorded_sources": True,
+               "strategy": {"name": strategy}}
+    assert compare(options, 1, [], 60 * S, {"0" * 16: recording}) == 600
