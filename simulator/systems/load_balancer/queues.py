@@ -27,8 +27,10 @@ def at_servers(state: State) -> np.ndarray:
 
 def can_queue(state: State) -> bool:
     """Whether requests can wait in the queues of kernel/proxy_queue.py."""
+    if not state.rules["selects"][0]:
+        return False
     policy = state.policy[0]
-    return bool(state.rules["selects"][0] and (policy["max_in_flight"] >= 0 or (policy["queues"] and state.groups["max_connections"].any())))
+    return bool(policy["max_in_flight"] >= 0 or (policy["queues"] and state.groups["max_connections"].any()))
 
 
 def at_balancers(state: State) -> np.ndarray:

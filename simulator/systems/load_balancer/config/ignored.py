@@ -34,7 +34,7 @@ def ignored_settings(config: Config) -> Iterator[tuple[str, dict[str, str]]]:
         (ZONES, config.zones.routing != "any" and config.zones.count > 1 and not by_zone(config)),
         (TARGET, config.retries.target != "any" and config.retries.retrier == "client"),
         (PASSIVE, not config.passive.on and (per_server or config.passive != PassiveChecks())),
-        (QUEUE, not queue.on and (queue.limit is not None or queue.timeout_ms is not None)),
+        (QUEUE, not queue.on and queue.max_in_flight is None and (queue.limit is not None or queue.timeout_ms is not None)),
         (INTERVALS, health.on and not health.after_result and bool(health.fast_interval_ms or health.down_interval_ms)),
     ):
         if applies:

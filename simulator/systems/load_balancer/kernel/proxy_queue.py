@@ -9,8 +9,8 @@ Source: HAProxy 2.6, queue.c.
 
 import numpy as np
 
-from simulator.systems.load_balancer.kernel.scheduling import later, plain
 from simulator.systems.load_balancer.kernel.proxy_state import ACCEPT, PER_SERVER, SHARED
+from simulator.systems.load_balancer.kernel.scheduling import later, plain
 from simulator.systems.load_balancer.kernel.state_types import Index, Kernel, Row
 from simulator.systems.load_balancer.layout import ANSWERED, BALANCER, DISPATCH, LEG_END, OVERFLOW, QUEUE_TIMEOUT, QUEUED, WAITING
 
@@ -32,15 +32,9 @@ def is_eligible(s: Kernel, b: Index, server: int) -> bool:
 
 
 @plain
-def accepted_in_queues(s: Kernel, b: Index) -> int:
-    """The number of requests that wait for a server at balancer b."""
-    return s.fronts[b].queued - s.lines[b, ACCEPT].length
-
-
-@plain
 def can_accept(s: Kernel, b: Index) -> bool:
     """Whether balancer b is below its limit of client connections."""
-    load = accepted_in_queues(s, b)
+    load = s.fronts[b].queued - s.lines[b, ACCEPT].length
     for server in range(len(s.nodes)):
         load += s.in_flight[b, server]
     return load < s.policy[0].max_in_flight
@@ -50,7 +44,7 @@ def can_accept(s: Kernel, b: Index) -> bool:
 def enqueue(s: Kernel, r: Row, b: Index, number: int) -> int:
     """Append attempt r to a line, or fail it if the queue is full. Returns its stage. The balancer's per-attempt timeout stops."""
     c, policy, request, line = s.cells[0], s.policy[0], s.pool[r], s.lines[b, number]
-    if number != ACCEPT and 0 <= policy.queue_limit <= accepted_in_queues(s, b):
+    if 0 <= policy.queue_limit <= s.fronts[b].queued:
         request.answer = OVERFLOW
         return ANSWERED
     request.stage, request.next, request.line, request.queued_at, request.queue_timer = QUEUED, -1, number, c.now, -1

@@ -93,8 +93,8 @@ class Proxy:
         """An attempt has been admitted."""
         queues = self.queues[call.balancer]
         if from_client and self.config.queue.max_in_flight is not None and (queues.backlog or not self._below_limit(call.balancer)):
-            self.host.stop_timeout(call)
-            queues.backlog.append(call)
+            if self._has_space(call):
+                queues.backlog.append(call)
         else:
             self._select(call)
 
@@ -160,9 +160,8 @@ class Proxy:
 
     def _wait(self, call: Call, server: int | None) -> None:
         queues, options, entry = self.queues[call.balancer], self.config.queue, (self.host.now_ns, call)
-        if options.limit is not None and queues.accepted >= options.limit:
-            return self.host.fail(call, OVERFLOW)
-        self.host.stop_timeout(call)
+        if not self._has_space(call):
+            return
         line = queues.waiting[server]
         line.append(entry)
 
@@ -175,7 +174,15 @@ class Proxy:
 
         if options.timeout_ms is not None:
             self.host.after(laws.whole(options.timeout_ms * MS), expire)
-        return None
+
+    def _has_space(self, call: Call) -> bool:
+        """Whether an attempt may be queued, which stops its timeout. Otherwise it fails."""
+        queues, limit = self.queues[call.balancer], self.config.queue.limit
+        if limit is not None and queues.accepted + len(queues.backlog) >= limit:
+            self.host.fail(call, OVERFLOW)
+            return False
+        self.host.stop_timeout(call)
+        return True
 
     def signal(self, b: int, server: int) -> None:
         """A server may have a free connection."""
