@@ -49,15 +49,16 @@ compare_new.html    GET /compare/new/?scenario=<key> or ?recording=<key> (then p
 recordings.html     GET /recordings/
     recordings  [RECORDING, ...]
     page_data   {"who", "socket", "recordings": [...], "upload_bytes_at_most": int, "formats": [...],
-                 "format_titles": {key of a format: what people call it},
+                 "format_titles": {key of a format: what people call it}, "strategies": {name: title}, "scenarios": [{"key", "title"}],
                  "urls": {"preview": "/api/recordings/preview/", "recordings": "/api/recordings/"}}
     The file stays in the browser: it is posted to `preview` (multipart: file, mapping as JSON text, optional)
     as often as the mapping is changed, and at last to `recordings` (file, mapping, name). Both take `servers`, too:
-    how many answer the requests of the log today.
+    how many answer the requests of the log today, and `workers`, `strategy`, `proxy_config` and `upstream`.
 
 recording.html      GET /recordings/<key>/
     recording   RECORDING
     scenarios   [CARD, ...] (that use it)
+    subject     the query for a new experiment: one's newest scenario with a proxy configuration, or else the recording
     page_data   {"who", "socket", "recording": RECORDING + "preview" (rate over time, cv2, span, ...) + "document"
                  (a Scenario document that replays it), "urls": {"runs", "comparisons", "scenarios", "recording"}}
 
@@ -111,6 +112,8 @@ from simulator.runs.runs.reworded import reworded_sentences
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
 from simulator.runs.owners.owner_keys import LOCAL
 from simulator.runs.owners.ownership import has_work
+from simulator.runs.systems import strategy_titles
+from simulator.runs.told import in_language, told_each
 from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json
@@ -269,7 +272,7 @@ def recordings(request: HttpRequest):
     return render(request, "recordings.html", {
         "recordings": rows,
         "page_data": data_of(request, recordings=rows, upload_bytes_at_most=who.budget.upload_bytes, formats=FORMATS,
-                             format_titles=service.formats_of_logs()),
+                             format_titles=service.formats_of_logs(), strategies=told_each(strategy_titles()), scenarios=_traffic_choices(who)),
     })
 
 
@@ -281,8 +284,10 @@ def recording(request: HttpRequest, key: str):
     naming = Scenario.objects.filter(document__icontains=key).order_by("created")
     cards = shown.cards(access.visible(who, naming), who)
     using = [card for card in cards if key in card["recordings"]]
+    configured = list(access.mine(who, naming.filter(document__has_key="proxy")).values_list("key", flat=True))
     return render(request, "recording.html", {
         "recording": shown.recording(row, who), "scenarios": using,
+        "subject": f"scenario={configured[-1]}" if configured else f"recording={key}",
         "page_data": data_of(request, recording=shown.whole_recording(row, who), scenarios=using),
     })
 
@@ -311,6 +316,12 @@ def data_of(request: HttpRequest, **more) -> dict:
     urls["preview"] = f"{urls['recordings']}preview/"
     urls["check"] = f"{urls['scenarios']}check/"
     return {"who": describe(request), "socket": "/ws/", "urls": urls, **more}
+
+
+def _traffic_choices(who) -> list[dict]:
+    """The load balancer scenarios that can supply the traffic for a proxy configuration, one's own and others' before the built-in ones."""
+    rows = access.visible(who, Scenario.objects.filter(document__system="load_balancer").order_by("builtin", "-created"))
+    return [{"key": row.key, "title": service.redact(in_language(row.document["title"]), row, who)} for row in rows[:RECORDINGS_SHOWN]]
 
 
 def _recordings(who) -> list[dict]:

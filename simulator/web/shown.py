@@ -9,7 +9,10 @@ from django.urls import reverse
 from django.utils.translation import get_language
 
 from simulator.runs import Mistake, access, service, told
+from simulator.runs.advice.changes import comparison_changes
+from simulator.runs.advice.warnings import lane_warnings, scenario_notes
 from simulator.runs.models import Comparison, Recording, Run, Scenario
+from simulator.runs.recordings.uploads import NO_SETUP, LogSetup
 from simulator.runs.systems import chosen_of, derived, nodes_of, with_validation
 from simulator.web.words import translated
 
@@ -73,9 +76,10 @@ def cards(rows, who) -> list[dict]:
 
 
 def whole_card(scenario: Scenario, who) -> dict:
-    """A CARD with "document": the whole Scenario, every default spelled out."""
-    document = service.parsed(scenario).document()
-    whole = {"document": document, "recording": told.told_reading(service.traffic_of(document, scenario))}
+    """A CARD with "document": the whole Scenario, every default spelled out; its "warnings", and "proxy": its directive report."""
+    parsed = service.parsed(scenario)
+    document = parsed.document()
+    whole = {"document": document, "recording": told.told_reading(service.traffic_of(document, scenario)), **scenario_notes(parsed)}
     return {**card(scenario, who), **service.redact(whole, scenario, who)}
 
 
@@ -140,9 +144,11 @@ def first_segment(run: Run, t_ns: int) -> dict[str, Any] | None:
 
 
 def comparison(comparison: Comparison, who) -> dict:
-    """A COMPARISON (see pages.py) with its "runs", by lane."""
-    lanes = sorted(comparison.runs.all(), key=lambda lane: lane.lane)
-    return {**brief_comparison(comparison, who), "runs": [run(lane, who) for lane in lanes]}
+    """A COMPARISON (see pages.py) with its "runs", by lane, their "warnings", and the "changes" to its proxy configuration."""
+    runs = [run(lane, who) for lane in sorted(comparison.runs.all(), key=lambda lane: lane.lane)]
+    summaries = [(lane["lane_title"], lane["summary"]) for lane in runs]
+    warnings = lane_warnings([(title, summary.get("warnings", [])) for title, summary in summaries if summary])
+    return {**brief_comparison(comparison, who), "runs": runs, "warnings": warnings, "changes": comparison_changes(summaries)}
 
 
 def brief_comparison(comparison: Comparison, who) -> dict:
@@ -177,6 +183,6 @@ def whole_recording(row: Recording, who) -> dict:
     return {**recording(row, who), **found}
 
 
-def preview(file, mapping: dict | None, who, servers: int | None = None) -> dict:
+def preview(file, mapping: dict | None, who, servers: int | None = None, setup: LogSetup = NO_SETUP) -> dict:
     """What an uploaded file holds, without keeping it."""
-    return service.preview_recording(file, file.name, mapping, who, servers)
+    return service.preview_recording(file, file.name, mapping, who, servers, setup)

@@ -47,7 +47,7 @@ class LatencyExperiment:
                   beat: Callable[[], None]) -> tuple[Mapping[str, object], Tail]:
         """Measure the time after the cell's warm-up. A sizing's latency threshold replaces that of the scenario's SLO."""
         limit_ms = row.plan["sizing"]["below_ms"] if row.plan["sizing"] else None
-        return replication.record(document, seed, cell.warm_ns, inputs_of(document), limit_ms, beat)
+        return replication.record(document, seed, cell.warm_ns, inputs_of(document, row), limit_ms, beat)
 
     def summarise(self, cell: ExperimentCell, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
         """Rates, stability, and the percentiles of the merged histogram."""

@@ -10,6 +10,8 @@ from simulator.engine.clock import MS, ns_from_s
 from simulator.judges.tail import unpacked
 from simulator.runs.scheduling import compiler
 from simulator.runs.access import Who, can_change
+from simulator.runs.advice.changes import experiment_changes
+from simulator.runs.advice.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.experiments.kinds import ExperimentKind, kind_of
 from simulator.runs.experiments.stages import phase, probes
@@ -17,7 +19,7 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
 from simulator.runs.deduplication.single_flight import SingleFlight
-from simulator.runs.told import in_language, told, told_reading
+from simulator.runs.told import in_language, said, told, told_reading, with_log_warnings
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing
@@ -34,6 +36,8 @@ SMALL_REPLICATIONS, SMALL_CELLS = 2_000, 60
 
 _answers: SingleFlight[tuple[UUID, int], tuple | None] = SingleFlight(4)
 """By experiment and stamp: the stamp decides what is in the database."""
+
+_warnings: SingleFlight[UUID, list] = SingleFlight(64)
 
 
 def experiment_entry(row: Experiment, who: Who) -> dict:
@@ -62,11 +66,14 @@ def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     document = parse(row.document)
     kind = kind_of(document)
     cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")
+    answer, reading = answer_json(row, document), told_reading(traffic_of(row.document, row))
+    warnings = _warnings.do(row.pk, partial(grid_warnings, document, row.plan))
     return experiment_entry(row, who) | redact({
         "remaining_s": _remaining(row), **kind.experiment_fields(row, document),
-        "cells": [_cell(cell, row, document, kind) for cell in cells], "answer": answer_json(row, document),
+        "cells": [_cell(cell, row, document, kind) for cell in cells], "answer": answer,
         "assumptions": [sentence.say(gettext) for sentence in kind.assumptions(row, document)],
-        "recording": told_reading(traffic_of(row.document, row)),
+        "recording": reading, "warnings": with_log_warnings(reading, [said(warning) for warning in warnings]),
+        "changes": experiment_changes(row, document, answer),
     }, row, who)
 
 

@@ -10,16 +10,18 @@ from django.utils.translation import gettext
 from simulator.engine.clock import MAX_NS, S
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
-from simulator.runs.access import Who, can_see, needs_create
+from simulator.runs.access import Who, can_see, mine, needs_create
 from simulator.runs.jobs import web_jobs
-from simulator.runs.models import Recording
+from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import same_owner, usable_by_owner
 from simulator.runs.owners.quota import needs_quota
+from simulator.runs.recordings.fits import fits_of, row_with
+from simulator.runs.recordings.proxy_config import LogSetup
 from simulator.runs.shelf import save_scenario
 from simulator.runs.told import kept
-from simulator.importers import logs
-from simulator.scenarios.document import ScenarioDocument
+from simulator.importers import logs, proxies
+from simulator.scenarios.document import ScenarioDocument, parse
 
 KEPT_LOADED = 4
 """Recordings that a process keeps unpacked."""
@@ -33,10 +35,11 @@ def formats_of_logs() -> dict[str, str]:
     return {form: gettext(title) for form, title in logs.formats().items()}
 
 
-def preview_recording(file: BinaryIO, filename: str, mapping: dict | None, who: Who, servers: int | None = None) -> dict:
+def preview_recording(file: BinaryIO, filename: str, mapping: dict | None, who: Who, servers: int | None = None,
+                      setup: LogSetup = LogSetup()) -> dict:
     """What `file` holds when read by `mapping` (None: as it seems), as JSON, without keeping it. servers: how many there are today."""
     needs_create(who)
-    return logs.preview(file, filename, mapping, _limits(who), servers).document(gettext)
+    return logs.preview(file, filename, mapping, _limits(who), servers, setup.read()[0]).document(gettext)
 
 
 def store_recording(file: BinaryIO, filename: str, mapping: dict | None, name: str, who: Who,
@@ -45,38 +48,53 @@ def store_recording(file: BinaryIO, filename: str, mapping: dict | None, name: s
 
     The same content twice is one Recording.
     """
+    return store_replay(file, filename, mapping, name, who, visibility, servers, LogSetup())[0]
+
+
+def store_replay(file: BinaryIO, filename: str, mapping: dict | None, name: str, who: Who, visibility: str, servers: int | None,
+                 setup: LogSetup) -> tuple[Recording, Scenario | None]:
+    """Like store_recording, with the Scenario. A log that is imported again with a setup gets the new fit and a Scenario for it."""
     needs_create(who)
     needs_quota(who)
-    return keep(logs.read(file, name or filename, mapping, _limits(who), servers), who, visibility, replay=True)
+    current, proxy = setup.read()
+    read = logs.read(file, name or filename, mapping, _limits(who), servers, current)
+    document = logs.replay(read)
+    document = parse(proxies.apply(proxy, document, read) if proxy else document).document()
+    replays = mine(who, Scenario.objects.filter(document__icontains=read.key)).order_by("-created")
+    with transaction.atomic():
+        known = any(who.made(row) for row in Recording.objects.defer("arrays").filter(key=read.key))
+        if known and not servers and setup == LogSetup():
+            return keep(read, who, visibility), replays.first()
+        same = next((row for row in replays if row.document == document), None)
+        scenario = same or save_scenario(document, who, visibility=visibility, confirmed=True)
+        return keep(read, who, visibility, refit=True), scenario
 
 
-def keep(read: logs.Recording, who: Who, visibility: str = Visibility.PRIVATE, replay: bool = False) -> Recording:
-    """Store what was read as this person's own, unless they have it; `replay`: with a Scenario that plays it."""
+def keep(read: logs.Recording, who: Who, visibility: str = Visibility.PRIVATE, refit: bool = False) -> Recording:
+    """Store what was read as this person's own, unless they have it; `refit`: if they have it, replace how it was read and fitted."""
     own = next((row for row in Recording.objects.defer("arrays").filter(key=read.key) if who.made(row)), None)
-    if own and (read.reading is None or "reading" in own.figures):
+    if own and not refit and (read.reading is None or "reading" in own.figures):
         return own
     facts = {
         "arrays": read.to_bytes(), "refused_total": read.refused_total, "warnings": [kept(warning) for warning in read.warnings],
         "figures": logs.figures(read) | {"reading": logs.provenance(read, kept)}}
-    if own:  # kept by the first release, which remembered less of a log
+    if own:  # refitted, or kept by the first release, which remembered less of a log
         Recording.objects.filter(pk=own.pk).update(**facts)
         return Recording.objects.defer("arrays").get(pk=own.pk)
-    with transaction.atomic():
-        if replay:
-            save_scenario(logs.replay(read, read.today), who, visibility=visibility, confirmed=True)
-        return Recording.objects.create(key=read.key, name=read.name[:200], rows=read.rows, span_ns=read.span_ns,
-                                        demand=read.demand_ns is not None, visibility=visibility, **facts, **who.marks())
+    return Recording.objects.create(key=read.key, name=read.name[:200], rows=read.rows, span_ns=read.span_ns,
+                                    demand=read.demand_ns is not None, visibility=visibility, **facts, **who.marks())
 
 
 def recording_from(raw: dict, field: str) -> logs.Recording:
-    """A Recording out of JSON: {"name", "arrival_ns": [...]}, and where they are known "demand_ns", "asked", "endpoint": a list each, "endpoints": names.
+    """A Recording out of JSON: {"name", "arrival_ns": [...]}, and where they are known "demand_ns", "asked", "endpoint", "hashed": a list each, "endpoints": names.
 
     Mistake below `field`.
     """
     if not isinstance(raw, dict) or not isinstance(raw.get("name", ""), str):
         raise Mistake(field, Phrase(N_("{field} must be an object with the keys name, arrival_ns and demand_ns."), field=field))
     arrivals = _whole_numbers(raw.get("arrival_ns"), f"{field}.arrival_ns")
-    more = {name: _whole_numbers(raw[name], f"{field}.{name}") for name in ("demand_ns", "asked", "endpoint") if raw.get(name) is not None}
+    more = {name: _whole_numbers(raw[name], f"{field}.{name}") for name in ("demand_ns", "asked", "endpoint", "hashed")
+            if raw.get(name) is not None}
     if arrivals[0] != 0 or (np.diff(arrivals) < 0).any():
         raise Mistake(f"{field}.arrival_ns", Phrase(N_("{field} must start at 0 and never decrease."), field=f"{field}.arrival_ns"))
     for name, column in more.items():
@@ -101,7 +119,7 @@ def _described(pk: int) -> dict:
     recording = logs.Recording.from_bytes(bytes(row.arrays))  # others may have the same requests under another name
     reading = reading_of(row)
     today = reading["calibration"]["servers"] if reading["calibration"] and reading["calibration"]["given"] else None
-    return {"preview": logs.figures(recording) | {"reading": reading}, "document": logs.scenario(recording, today)}
+    return {"preview": logs.figures(recording) | {"reading": reading}, "document": logs.scenario(recording, None if recording.fitted else today)}
 
 
 def reading_of(row: Recording) -> dict:
@@ -147,17 +165,18 @@ def has_large_inputs(document: ScenarioDocument) -> bool:
     return bool(named) and Recording.objects.filter(key__in=named, rows__gt=SMALL_ROWS).exists()
 
 
-def inputs_of(document: ScenarioDocument) -> dict[str, logs.Recording]:
-    """The Recordings that `document` names, by key: those that are there. Only their requests count: names may be somebody else's."""
-    named = document.recordings()
-    there = Recording.objects.filter(key__in=named).values_list("key", flat=True) if named else ()
-    return {key: _loaded(key) for key in set(there)}
+def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[str, logs.Recording]:
+    """The Recordings that `document` names, by key: those that are there. Only their requests count: names may be somebody else's.
+
+    owner: the Run or Experiment for which their fit matters, too.
+    """
+    return {key: _loaded(key, fit) for key, fit in fits_of(document.recordings(), owner).items()}
 
 
 @lru_cache(maxsize=KEPT_LOADED)
-def _loaded(key: str) -> logs.Recording:
-    # A key stands for the content, so whoever's row it is, and whatever happens to it later, this stays right.
-    return logs.Recording.from_bytes(bytes(Recording.objects.filter(key=key).first().arrays))
+def _loaded(key: str, fit: str) -> logs.Recording:
+    # Key and fit stand for the content, so whoever's row it is, and whatever happens to it later, this stays right.
+    return logs.Recording.from_bytes(bytes(row_with(key, fit).arrays))
 
 
 def _whole_numbers(values, field: str) -> np.ndarray:

@@ -1,4 +1,4 @@
-"""Handles uploaded logs, traces and Compose files. Each is parsed in a job."""
+"""Handles uploaded logs, traces and Compose files, and recognises proxy configurations. Each is parsed in a job."""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -8,12 +8,14 @@ from django.utils import translation
 from django.utils.translation import gettext
 
 from simulator.engine.words import N_
-from simulator.importers import uploads
-from simulator.runs import Mistake
+from simulator.importers import proxies, uploads
+from simulator.importers.diagram.common import ImportedScenario
+from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
-from simulator.runs.recordings import storage
+from simulator.runs.recordings import proxy_config, storage
+from simulator.runs.recordings.proxy_config import LogSetup
 from simulator.runs.shelf import save_scenario
 
 TIME_FACTOR = 3
@@ -22,7 +24,11 @@ TIME_FACTOR = 3
 ADDRESS = "/api/recordings/architecture/"
 """The endpoint for traces and Compose files."""
 
-_NO_LOG: dict[uploads.Kind, str] = {
+PROXY_CONFIG = "proxy_config"
+NO_SETUP = LogSetup()
+
+_NO_LOG = {
+    PROXY_CONFIG: proxy_config.WRONG_ENDPOINT,
     "traces": N_("The file contains traces, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
     "compose": N_("This is a Compose file, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
 }
@@ -35,46 +41,62 @@ Arguments = TypeVarTuple("Arguments")
 
 
 def preview_recording(file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who,
-                      servers: int | None = None) -> dict[str, object]:
-    """Like storage.preview_recording. For traces or a Compose file, `send_to` names the endpoint to use instead."""
+                      servers: int | None = None, setup: LogSetup = NO_SETUP) -> dict[str, object]:
+    """Like storage.preview_recording. For a file of another kind, `send_to` names the endpoint to use instead."""
     needs_create(who)
-    return _read(_preview, file, filename, mapping, who, servers)
+    return _read(_preview, file, filename, mapping, who, servers, setup)
 
 
-def _preview(file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who, servers: int | None) -> dict[str, object]:
-    if kind := _architecture(file, filename, mapping):
+def _preview(file: BinaryIO, filename: str, mapping: dict[str, object] | None, who: Who, servers: int | None,
+             setup: LogSetup) -> dict[str, object]:
+    if kind := _other_kind(file, filename, mapping):
         return {"format": kind, "columns": [], "mapping": {}, "rows": 0, "span_ns": 0, "warnings": [gettext(_NO_LOG[kind])],
-                "send_to": ADDRESS}
-    return storage.preview_recording(file, filename, mapping, who, servers)
+                "send_to": proxy_config.ADDRESS if kind == PROXY_CONFIG else ADDRESS}
+    return storage.preview_recording(file, filename, mapping, who, servers, setup)
 
 
 def store_recording(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who,
                     visibility: str = "private", servers: int | None = None) -> Recording:
-    """Like storage.store_recording, with the arrays deferred. Raises Mistake (415) for traces or a Compose file."""
-    pk = _read(_stored, file, filename, mapping, name, who, visibility, servers)
-    return Recording.objects.defer("arrays").get(pk=pk)
+    """Like storage.store_recording, with the arrays deferred. Raises Mistake (415) for a file of another kind."""
+    return store_replay(file, filename, mapping, name, who, visibility, servers)[0]
+
+
+def store_replay(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who, visibility: str = "private",
+                 servers: int | None = None, setup: LogSetup = NO_SETUP) -> tuple[Recording, str | None]:
+    """Like store_recording, with the key of the scenario that replays the log on `setup`. None if the user has deleted it."""
+    pk, key = _read(_stored, file, filename, mapping, name, who, visibility, servers, setup)
+    return Recording.objects.defer("arrays").get(pk=pk), key
 
 
 def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private") -> Scenario:
     """Build a scenario from traces or a Compose file, and save it for this user."""
     needs_create(who)
-    document, remarks = _read(uploads.scenario_of_file, file, filename)
+    document, remarks = _read(_scenario_of_file, file, filename)
     for language, text in document["text"].items():
         with translation.override(language):
             document["text"][language] = " ".join([text, *(remark.say(gettext) for remark in remarks)])[:MAX_TEXT_LENGTH]
     return save_scenario(dict(document), who, visibility=visibility)
 
 
-def _architecture(file: BinaryIO, filename: str, mapping: dict[str, object] | None) -> uploads.Kind | None:
+def _scenario_of_file(file: BinaryIO, filename: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+    if proxies.product_of(file, filename):
+        raise Mistake("file", proxy_config.WRONG_ENDPOINT, status=415)
+    return uploads.scenario_of_file(file, filename)
+
+
+def _other_kind(file: BinaryIO, filename: str, mapping: dict[str, object] | None) -> str | None:
     """The kind of the file, or None for a request log. An explicit mapping implies a request log."""
-    return uploads.kind_of_file(file, filename) if mapping is None else None
+    if mapping is not None:
+        return None
+    return PROXY_CONFIG if proxies.product_of(file, filename) else uploads.kind_of_file(file, filename)
 
 
 def _stored(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who, visibility: str,
-            servers: int | None) -> int:
-    if kind := _architecture(file, filename, mapping):
+            servers: int | None, setup: LogSetup) -> tuple[int, str | None]:
+    if kind := _other_kind(file, filename, mapping):
         raise Mistake("file", _NO_LOG[kind], status=415)
-    return storage.store_recording(file, filename, mapping, name, who, visibility, servers).pk
+    recording, scenario = storage.store_replay(file, filename, mapping, name, who, visibility, servers, setup)
+    return recording.pk, scenario.key if scenario else None
 
 
 def _read(function: Callable[[BinaryIO, *Arguments], T], file: BinaryIO, *arguments: *Arguments) -> T:

@@ -24,6 +24,7 @@ from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.worker import prepare
 from simulator.importers import logs
+from simulator.importers.logs.hashes import source_role
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.recording import sealed
 
@@ -58,6 +59,8 @@ def document_parts(run: Run, who: Who | None = None) -> dict:
     document = parse(run.document)
     inputs = inputs_of(document)
     names = _names_of(run, list(inputs), who)
+    if any(key not in names and _reveals_addresses(recording) for key, recording in inputs.items()):
+        raise Mistake("run", N_("This run cannot be exported: its recording is private and contains hashes of client addresses."), status=409)
     return {
         "format": FORMAT, "engine_version": run.engine_version, "scenario": run.document, "seed": run.seed,
         "journal": run.journal, "recordings": {key: _arrays(recording, document) | {"name": names.get(key, key)} for key, recording in inputs.items()},
@@ -207,9 +210,15 @@ def _names_of(run: Run, keys: list[str], who: Who | None) -> dict[str, str]:
     return dict(shared.values_list("key", "name")) | dict(seen.values_list("key", "name"))
 
 
+def _reveals_addresses(recording: logs.Recording) -> bool:
+    """Whether it may have hashes of client addresses, from which IPv4 addresses can be recovered."""
+    name = recording.reading and recording.reading.mapping.get("hash")
+    return recording.hashed is not None and (not name or source_role(name) == "client")
+
+
 def _arrays(recording, document) -> dict:
     """The requests of a Recording, for whoever may see the Run: of its endpoints, only the names that the document tells are readable."""
-    demand, more = recording.demand_ns, {name: getattr(recording, name) for name in ("asked", "endpoint")}
+    demand, more = recording.demand_ns, {name: getattr(recording, name) for name in ("asked", "endpoint", "hashed")}
     told = {one.get("endpoint") for one in document.config.get("classes", ())}
     return {"name": recording.name, "arrival_ns": recording.arrival_ns, "demand_ns": demand,
             **{name: column for name, column in more.items() if column is not None},

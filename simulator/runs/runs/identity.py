@@ -10,6 +10,8 @@ from simulator.engine.trace import canonical
 from simulator.parts import plugins
 from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.models import Run
+from simulator.runs.privacy.private_sources import recording_keys
+from simulator.runs.recordings.fits import fits_of
 
 PROGRAM = str(Path(__file__).resolve().parents[2])
 PAGES = f"{PROGRAM}/web"
@@ -20,11 +22,12 @@ IGNORED_FIELDS = ("title", "summary", "concepts", "text", "watch_for", "beats", 
 def trace_key(run: Run) -> str:
     """A key that is equal for runs with identical results, regardless of owner.
 
-    Recordings are content-addressed. Custom code counts if the run uses it. Branches have different keys, because only they measure the
-    effect of their action.
+    Recordings are content-addressed; their fit counts because it decides the prediction. Custom code counts if the run uses it. Branches
+    have different keys, because only they measure the effect of their action.
     """
     document = {name: value for name, value in run.document.items() if name not in IGNORED_FIELDS}
     code = f"{program()}{engine_of(run.document).partition('+')[2]}"
+    code += "".join(fits_of(recording_keys(run), run).values())
     return sha256(canonical([code, document, run.seed, run.journal, bool(run.branch_at_ns is not None and run.journal)])).hexdigest()
 
 

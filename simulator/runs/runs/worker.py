@@ -24,6 +24,7 @@ from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.staleness import staleness
 from simulator.runs import Phrase, codec
+from simulator.runs.advice.summary import advice_for, predicted
 from simulator.runs.announce import announce
 from simulator.runs.jobs import notes
 from simulator.runs.scheduling.leased_work import LeaseHeartbeat, Limit, WorkCancelled, ending_on_error, lease
@@ -132,15 +133,15 @@ def _computed(run: Run, store: "Store") -> Callable[[], None]:
         store.flush()
     except Limit as limit:
         store.flush()
-        return partial(_finish, run, limit.state, summary=summary_for(run, playing.summary()), error=kept(limit.sentence))
-    summary = summary_for(run, playing.summary() | flagged(run, playing))
+        return partial(_finish, run, limit.state, summary=summary_for(run, playing.summary() | advice_for(run)), error=kept(limit.sentence))
+    summary = summary_for(run, playing.summary() | flagged(run, playing) | advice_for(run))
     done = partial(_finish, run, State.DONE, digest=playing.digest(), older=_judged(run.older, playing))
     notes.on_limit(partial(_without_change, partial(done, summary=summary)), _time_is_up())
-    return partial(done, summary=summary | acted(run, playing, store, until))
+    return partial(done, summary=summary | predicted(run) | acted(run, playing, store, until))
 
 
 def _without_change(done: Callable[[], None], _limit: Phrase) -> None:
-    """A limit that is reached while a Branch's change is measured costs only that measurement."""
+    """A limit that is reached during a prediction, or while a Branch's change is measured, costs only that."""
     done()
 
 

@@ -5,6 +5,7 @@ from drf_spectacular.utils import OpenApiParameter
 from rest_framework.response import Response
 
 from simulator.runs import access, service
+from simulator.runs.advice.warnings import scenario_notes
 from simulator.runs.models import Scenario
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
@@ -41,7 +42,8 @@ class Check(Api):
         shapes.Checked, 400, 413, 415, body=shapes.DocumentOnly)
     def post(self, request):
         document = service.parsed(checked(shapes.DocumentOnly, request)["document"])
-        return Response({"document": document.document(), "needs": shown.missing(document, self.who)})
+        return Response({"document": document.document(), "needs": shown.missing(document, self.who),
+                         "warnings": scenario_notes(document)["warnings"]})
 
 
 class OneScenario(Api):

@@ -5,6 +5,7 @@ from drf_spectacular.types import OpenApiTypes
 from drf_spectacular.utils import OpenApiResponse, extend_schema
 
 from simulator.web.api import shapes
+from simulator.web.recordings.proxy_serializers import NewProxyConfig, PreviewProxyConfig
 
 MEANINGS = {
     400: "The request is invalid; `field` names the offending field.",
@@ -19,6 +20,7 @@ MEANINGS = {
     503: "A required service is not responding.",
 }
 BINARY = OpenApiTypes.BINARY
+UPLOADS = (shapes.NewRecording, shapes.PreviewRecording, NewProxyConfig, PreviewProxyConfig)
 
 
 class SessionScheme(OpenApiAuthenticationExtension):
@@ -36,7 +38,7 @@ def operation(summary: str, answer=None, *errors: int, status: int = 200, body=N
     """Document one operation: what it does, its answer, its body, and its errors beside 401, 403, 404, 429 and 503."""
     wrong = {code: OpenApiResponse(shapes.Error, MEANINGS[code]) for code in sorted({401, 403, 404, 429, 503, *errors})}
     key = (status, media) if media else status
-    request = {"multipart/form-data": body} if body in (shapes.NewRecording, shapes.PreviewRecording) else body
+    request = {"multipart/form-data": body} if body in UPLOADS else body
     document = extend_schema(summary=summary, request=request, responses={key: answer, **wrong}, **more)
 
     def described(method):

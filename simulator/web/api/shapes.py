@@ -5,6 +5,7 @@ from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers as s
 
 from simulator.web.api.change_serializers import NANOSECONDS, ChangeShape, MeasureShape
+from simulator.web.recordings.proxy_serializers import WARNINGS, AdviceFields, LogSetupFields, ProxyReportShape
 
 VISIBILITIES = ("private", "unlisted", "public")
 OBJECTIVE = N_("An SLO that overrides the scenario's: percentile, below_ms, failure_share.")
@@ -132,6 +133,7 @@ class Checked(s.Serializer):
     """A scenario document with all defaults filled in."""
 
     document = Free()
+    warnings = s.ListField(child=s.CharField(), help_text=WARNINGS)
     needs = s.CharField(allow_null=True, help_text=N_("The key of a required recording that is missing."))
 
 
@@ -157,7 +159,7 @@ class NewComparison(s.Serializer):
 TODAY = N_("Number of servers that currently handle these requests; used to separate service time from queueing time.")
 
 
-class NewRecording(s.Serializer):
+class NewRecording(LogSetupFields):
     """A file and its column mapping, as a JSON string."""
 
     file = s.FileField()
@@ -174,7 +176,7 @@ class NewArchitecture(s.Serializer):
     visibility = s.ChoiceField(choices=VISIBILITIES, default="private")
 
 
-class PreviewRecording(s.Serializer):
+class PreviewRecording(LogSetupFields):
     """A file and an optional column mapping."""
 
     file = s.FileField()
@@ -278,9 +280,11 @@ class WholeScenario(ScenarioShape):
     """A saved scenario with its document."""
 
     document = Free()
+    warnings = s.ListField(child=s.CharField(), help_text=WARNINGS)
+    proxy = ProxyReportShape(allow_null=True)
 
 
-class ComparisonShape(s.Serializer):
+class ComparisonShape(AdviceFields):
     """Runs of one scenario with different options."""
 
     id = s.UUIDField()
@@ -311,6 +315,13 @@ class RecordingShape(s.Serializer):
     mine = s.BooleanField()
     created = s.CharField()
     url = s.CharField()
+
+
+class SavedRecording(RecordingShape):
+    """A recording and the scenario that replays it."""
+
+    scenario = s.CharField(allow_null=True)
+    scenario_url = s.CharField(allow_null=True)
 
 
 class SystemShape(s.Serializer):
@@ -365,8 +376,7 @@ class PreviewShape(s.Serializer):
     rows = s.IntegerField()
     span_ns = s.IntegerField()
     warnings = s.ListField(child=s.CharField())
-    send_to = s.CharField(required=False, help_text=N_("If the file describes an architecture rather than a request log, the URL to "
-                                                       "upload it to instead."))
+    send_to = s.CharField(required=False, help_text=N_("If the file is not a request log, the URL to upload it to instead."))
 
 
 class Index(s.Serializer):

@@ -7,7 +7,7 @@ from simulator.web.challenges import api as challenges
 from simulator.web.experiments import api as experiments, exports_api as experiment_exports
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
-from simulator.web.recordings import api as recordings
+from simulator.web.recordings import api as recordings, proxy_api
 from simulator.web.runs import api as runs, comparisons_api as comparisons, exports_api as exports
 from simulator.web.sharing import api as sharing
 
@@ -77,6 +77,8 @@ urlpatterns = [
     path("recordings/", recordings.Recordings.as_view()),
     path("recordings/preview/", recordings.Preview.as_view()),
     path("recordings/architecture/", recordings.Architecture.as_view()),
+    path("recordings/proxy-config/", proxy_api.ProxyConfig.as_view()),
+    path("recordings/proxy-config/preview/", proxy_api.ProxyPreview.as_view()),
     path("recordings/<slug:key>/", recordings.OneRecording.as_view()),
     re_path("^.*$", docs.Nowhere.as_view()),
 ]

@@ -13,6 +13,7 @@ from django.utils.translation import get_language, gettext as _, ngettext
 from simulator.runs import service
 from simulator.runs.models import Experiment
 from simulator.web import shown
+from simulator.web.experiments import report_advice
 from simulator.web.experiments.page_data import amount, shown_in, unit_of
 from simulator.web.experiments.report_plots import COLOURS, plot
 from simulator.web.experiments.report_traffic import traffic
@@ -26,6 +27,7 @@ th,td{padding:.25rem .6rem;border-bottom:1px solid #ddd;text-align:right;white-s
 th:first-child,td:first-child,td.text,th.text{text-align:left}th,td.text{white-space:normal}th{vertical-align:bottom}.wide td.text{white-space:nowrap}.wide table{font-size:12px}.wide :is(td,th){padding:.25rem .35rem}
 .wide{overflow-x:auto;width:max-content;max-width:min(100vw - 2rem,50vw + 30rem)}@media print{.wide{overflow:visible;width:auto}.wide table{font-size:7px}.wide :is(td,th){padding:2px 3px}}
 td small{color:#666}.unstable{color:#a31515;font-weight:600}.sum{font-size:1.1rem}
+.warnings{background:#fff6df;border-left:3px solid #946200;padding:.6rem 1rem .6rem 2rem}
 figure{margin:1rem 0}svg{max-width:100%;height:auto}figcaption span{margin-right:1rem;white-space:nowrap}
 svg text{font:11px system-ui,sans-serif;fill:#444}.grid{stroke:#e4e4e4}.end{text-anchor:end}.middle{text-anchor:middle}
 .mark{width:14px;height:14px;vertical-align:-2px;margin-right:4px}pre{background:#f6f6f6;padding:1rem;overflow-x:auto;font-size:12px}
@@ -45,7 +47,7 @@ def html(row: Experiment, who) -> str:
     system = shown.system(facts["system"])
     results = _of_metrics(facts) if "metrics" in facts else [
         traffic(facts["recording"]), _sizes(facts), _plots(facts), _tails(row, facts), _cells(facts), _pairs(facts), _loads(facts)]
-    parts = [_head(facts), _setting(facts), *results,
+    parts = [_head(facts), report_advice.warnings(facts["warnings"]), _setting(facts), *results, report_advice.changes(facts["changes"]),
              _list(_("Assumptions"), facts["assumptions"]), _list(_("Modelled"), system["modelled"]),
              _list(_("Not modelled"), system["left_out"]), _again(row, who)]
     body = format_html_join("\n", "{}", ((part,) for part in parts))

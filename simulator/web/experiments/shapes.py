@@ -5,6 +5,7 @@ from rest_framework import serializers as s
 
 from simulator.web.api import shapes
 from simulator.web.experiments.metric_serializers import DiffShape, Estimate, MetricCell, MetricPoint, MetricShape, WholeMetricCell, either
+from simulator.web.recordings.proxy_serializers import AdviceFields
 
 
 class AxisWanted(s.Serializer):
@@ -355,7 +356,7 @@ class EntryShape(s.Serializer):
     created = s.CharField()
 
 
-class ExperimentShape(EntryShape):
+class ExperimentShape(EntryShape, AdviceFields):
     """A grid of configurations run with many seeds, or a search for the minimum number of servers."""
 
     metrics = MetricShape(many=True, required=False, help_text=N_("The metrics measured so far. Present only for experiments on a "

@@ -1,11 +1,14 @@
 """Recordings: look at a file, keep it, list, forget."""
 
+from django.urls import reverse
 from django.utils.translation import gettext_noop as N_
 from rest_framework.parsers import MultiPartParser
 from rest_framework.response import Response
 
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Recording
+from simulator.runs.recordings.proxy_config import LogSetup, proxy_file
+from simulator.runs.recordings.uploads import store_replay
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
@@ -42,15 +45,16 @@ class Recordings(Upload):
 
     @operation(
         N_("Save a file as a recording."),
-        shapes.RecordingShape, 400, 413, 415, status=201, body=shapes.NewRecording)
+        shapes.SavedRecording, 400, 413, 415, status=201, body=shapes.NewRecording)
     def post(self, request):
         access.needs_create(self.who)
         wanted = checked(shapes.NewRecording, request)
         file = wanted["file"]
-        made = service.store_recording(
+        made, scenario = store_replay(
             file, file.name, mapping(wanted), wanted.get("name") or file.name, self.who, wanted["visibility"],
-            wanted.get("servers"))
-        return Response(shown.recording(made, self.who), status=201)
+            wanted.get("servers"), log_setup(wanted))
+        replay = {"scenario": scenario, "scenario_url": scenario and reverse("scenario", args=[scenario])}
+        return Response(shown.recording(made, self.who) | replay, status=201)
 
 
 class Preview(Upload):
@@ -62,7 +66,7 @@ class Preview(Upload):
     def post(self, request):
         access.needs_create(self.who)
         wanted = checked(shapes.PreviewRecording, request)
-        return Response(shown.preview(wanted["file"], mapping(wanted), self.who, wanted.get("servers")))
+        return Response(shown.preview(wanted["file"], mapping(wanted), self.who, wanted.get("servers"), log_setup(wanted)))
 
 
 class Architecture(Upload):
@@ -95,6 +99,13 @@ class OneRecording(Api):
     def delete(self, request, key):
         service.delete(lookup.recording(key, self.who), self.who, confirmed(request))
         return Response(status=204)
+
+
+def log_setup(wanted: dict) -> LogSetup:
+    """The fields of an upload that describe the setup behind its log."""
+    config = wanted.get("proxy_config")
+    proxy = proxy_file(config, config.name, wanted.get("upstream"), "proxy_config") if config else None
+    return LogSetup(wanted.get("workers"), wanted.get("strategy"), proxy)
 
 
 def mapping(wanted: dict) -> dict | None:

@@ -26,7 +26,7 @@ REST_BYTES = 32 * 1024 * 1024
 LONG_BYTES = 64 * 1024
 CHUNK_BYTES = 256 * 1024
 
-COLUMNS = ("arrival_ns", "demand_ns", "asked", "endpoint")
+COLUMNS = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed")
 LONG_PART = re.compile(
     rb'[{,]\s*+"(?:(?:%b)"\s*+:\s*+(\[[0-9,\s]*+\])|series"\s*+:\s*+(\[(?:\s*+\{[^{}]*+\}\s*+,?)*+\s*+\]))' % "|".join(COLUMNS).encode())
 """A quote inside a JSON string has a backslash before it, so this matches keys only."""

@@ -24,8 +24,9 @@ export function MappingForm({ look, file, config, titles, strategies, wrong, bus
   const [setup, setSetup] = useState(UNKNOWN);
   const [name, setName] = useState(file.name.replace(/(\.(csv|tsv|txt|log|jsonl?|ndjson))?(\.gz)?$/i, ""));
   const asked = useRef({ mapping: look.mapping, setup: UNKNOWN });
-  const settings = { mapping, ...setup, ...(config && { strategy: "" }) };
+  const settings = { mapping, ...setup };
   const waiting = Boolean(config && !config.report);
+  useEffect(() => void (config && setSetup((typed) => ({ ...typed, strategy: "" }))), [config]); // the configuration names the strategy
   useEffect(() => {
     asked.current = { ...asked.current, mapping: look.mapping };
     setMapping(look.mapping); // what was left open is known now
@@ -53,7 +54,7 @@ export function MappingForm({ look, file, config, titles, strategies, wrong, bus
     <h2 id="mapping-title">${t("Import settings")}</h2>
     <${Form} ...${shared} titles=${titles} ask=${setMapping} />
     <${Select} id="time_is" label=${t("Timestamp position")} value=${mapping.time_is ?? "start"} options=${MOMENTS} wrong=${shared.wrongAt("time_is")} pick=${(time_is) => change({ time_is })} />
-    <${CurrentSetup} setup=${setup} found=${look.reading?.setup ?? look.reading?.calibration} strategies=${config ? null : strategies} wrong=${wrong}
+    <${CurrentSetup} setup=${setup} found=${look.reading?.setup} strategies=${config ? null : strategies} wrong=${wrong}
       change=${(part) => setSetup({ ...setup, ...part })} />
     <${HashKey} mapping=${mapping} wrong=${shared.wrongAt("hash")} pick=${(hash) => change({ hash })} />
     <${Columns} ...${shared} />

@@ -15,7 +15,7 @@ const usesAddress = (hash) => !/uri|path/.test(hash);
 export function CurrentSetup({ setup, found, strategies, wrong, change }) {
   const count = (name, label, help) => html`<div class="field"><label for="mapping-${name}">${label}</label>
     <input class="input" id="mapping-${name}" inputmode="numeric" autocomplete="off" value=${setup[name]} aria-describedby="mapping-${name}-help"
-      placeholder=${found?.[name] ? t("auto: {value}", { value: found[name] }) : t("unknown")}
+      placeholder=${prefilled(found?.[name], found?.[`${name}_from`])}
       aria-invalid=${wrong?.field === name ? "true" : undefined} onInput=${(event) => change({ [name]: event.target.value.trim() })} />
     ${wrong?.field === name && html`<p class="field-error" role="alert">${wrong.message}</p>`}
     <p class="field-help" id="mapping-${name}-help">${help}</p></div>`;
@@ -24,9 +24,16 @@ export function CurrentSetup({ setup, found, strategies, wrong, change }) {
     ${count("workers", t("Workers per server"), t("How many requests one server processes concurrently: its worker processes or threads."))}
     ${strategies && html`<div class="field"><label for="mapping-strategy">${t("Current strategy")}</label>
       <select class="select" id="mapping-strategy" onChange=${(event) => change({ strategy: event.target.value })}>
-        <option value="" selected=${!setup.strategy}>${guess ? t("auto: {value}", { value: guess }) : t("unknown")}</option>
+        <option value="" selected=${!setup.strategy}>${prefilled(guess, found?.strategy_from)}</option>
         ${Object.entries(strategies).map(([name, title]) => html`<option key=${name} value=${name} selected=${name === setup.strategy}>${title}</option>`)}
       </select></div>`}`;
+}
+
+/** What an empty field stands for. `origin`: see Fitted in scenarios/recordings/fitted.py. */
+function prefilled(value, origin) {
+  if (!value) return t("unknown");
+  if (origin === "given") return t("{value} (from the configuration)", { value });
+  return origin === "log" ? t("{value} (from the log)", { value }) : t("{value} (a guess)", { value });
 }
 
 /** The choice of Mapping.hash, among those that the log has a column for. */

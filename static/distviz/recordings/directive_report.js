@@ -17,14 +17,20 @@ export function DirectiveCounts({ report }) {
 }
 
 export function DirectiveTable({ report }) {
-  const files = new Set(report.directives.filter(({ line }) => line).map(({ file }) => file));
   return html`<div class="table-wrap" tabindex="0" role="region" aria-label=${t("Directives")}><table class="table directives">
     <thead><tr>${[t("Directive"), t("Line"), t("Status"), t("Note")].map((title) => html`<th scope="col">${title}</th>`)}</tr></thead>
-    <tbody>${report.directives.map(({ directive, file, line, status, note }) => html`<tr>
-      <th scope="row"><code translate="no">${directive}</code></th>
-      <td class="quiet-text">${line === null ? t("default") : files.size > 1 ? `${file}:${line}` : line}</td>
+    <tbody>${report.directives.map(({ directive, file, lines, status, note }) => html`<tr>
+      <th scope="row"><code translate="no">${directive}</code>${lines.length > 1 && html` <span class="quiet-text">×${lines.length}</span>`}</th>
+      <td class="quiet-text">${placeOf(file, lines)}</td>
       <td><span class="tag ${STATUSES[status].tone}">${STATUSES[status].title()}</span></td>
       <td>${note}</td></tr>`)}</tbody></table></div>`;
+}
+
+/** Equal directives share a row. A product's default has no line. */
+function placeOf(file, lines) {
+  if (lines.length === 0) return t("default");
+  const range = lines.length === 1 ? lines[0] : `${lines[0]}–${lines.at(-1)}`;
+  return file ? `${file}:${range}` : range;
 }
 
 /** The collapsible report of a scenario that came from a configuration. */

@@ -12,22 +12,18 @@ const FIGURES = [
 export function Predictions({ lanes }) {
   const rows = lanes.flatMap(({ run, title }) => (run.summary?.prediction ? [{ id: run.id, title, ...run.summary.prediction }] : []));
   if (rows.length === 0) return null;
-  const notes = byLanes(rows.map((row) => [row.title, [row.sentence, ...row.notes]]));
+  const notes = byLanes(rows.map((row) => [row.title, row.p50_ms ? row.notes : [row.sentence]]));
   return html`<section class="panel prediction" aria-label=${t("Prediction for the real system")}>
     <h2>${t("Prediction for the real system")}</h2>
     <p class="field-help">${t("Estimated from several replays of the log. The intervals include the uncertainty of the fit.")}</p>
     ${rows.map((row) => html`<div class="prediction-lane" key=${row.id}>
       <p>${lanes.length > 1 && html`<b>${row.title}</b> `}
-        <span class="tag ${row.trusted ? "ok" : "unknown"}">${row.trusted ? t("can be trusted") : t("rough estimate only")}</span></p>
-      <dl>${FIGURES.map(([key, name, say]) => row[key] && html`<div key=${key}><dt>${name()}</dt><dd>${written(row[key].value, say)}</dd>
-        <dd class="interval">${t("{least} to {most}", { least: written(row[key].low, say), most: written(row[key].high, say) })}</dd></div>`)}</dl>
+        <span class="tag ${row.trusted ? "ok" : "unknown"}">${row.trusted ? t("can be trusted") : t("only an indication")}</span></p>
+      <dl>${FIGURES.map(([key, name, say]) => row[key] && html`<div key=${key}><dt>${name()}</dt><dd>${say(row[key].value)}</dd>
+        <dd class="interval">${t("{least} to {most}", { least: say(row[key].low), most: say(row[key].high) })}</dd></div>`)}</dl>
     </div>`)}
-    <ul class="prediction-notes">${notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>
+    ${notes.length > 0 && html`<ul class="prediction-notes">${notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>`}
   </section>`;
-}
-
-function written(value, say) {
-  return value === null ? t("unbounded") : say(value);
 }
 
 /** The distinct sentences of [[lane title, sentences]]. One that applies to only some lanes names them. */

@@ -21,7 +21,6 @@ export function ProxyChanges({ choices }) {
     ${choices.length > 1 && html`<p class="field-help">${t("Sorted by result, best first. Differences may be within random variation.")}</p>`}
     ${choice.suitable === false && html`<p class="note warning">${t("This configuration did not sustain the load or missed the SLO.")}</p>`}
     ${choice.edits.length > 0 && html`<${Diff} edits=${choice.edits} />`}
-    ${choice.edits.length === 0 && choice.exact && html`<p class="note success">${t("Nothing to change: this is your current configuration.")}</p>`}
     ${choice.notes.length > 0 && html`<ul class="notes">
       ${choice.notes.map((note) => html`<li key=${note} class="note ${choice.exact ? "" : "warning"}">${note}</li>`)}</ul>`}
     ${choice.edits.length > 0 && html`<div class="results-files" key=${index}>
@@ -32,15 +31,11 @@ export function ProxyChanges({ choices }) {
 
 function Diff({ edits }) {
   return html`<pre class="proxy-diff" tabindex="0" role="group" aria-label=${t("Changed lines")} translate="no">${edits.map((edit) => html`
-    <span class="place">${placeOf(edit)}</span>
+    <span class="place"># ${edit.place}</span>
     ${linesOf(edit.remove).map((line) => html`<del>${line}</del>`)}
     ${linesOf(edit.add).map((line) => html`<ins>${line}</ins>`)}`)}</pre>`;
 }
 
-function placeOf({ file, line, place }) {
-  return `# ${[[file, line].filter(Boolean).join(":"), place].filter(Boolean).join(", ")}`;
-}
-
-function linesOf(lines) {
-  return [lines ?? []].flat().filter(Boolean).flatMap((line) => line.split("\n"));
+function linesOf(text) {
+  return text ? text.split("\n") : [];
 }

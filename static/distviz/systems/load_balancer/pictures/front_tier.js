@@ -20,7 +20,7 @@ export function frontsOf(store, { t_ns, balancers }) {
 export function drawHubs(context, layout, shown, { store, run, selection, hovered }, theme) {
   const fronts = frontsOf(store, shown);
   const only = layout.front ? null : fronts[0];
-  const pending = run?.config?.queue?.on ? pendingAt(store.segment(shown.number), shown.t_ns) : null;
+  const pending = run?.config?.queue ? pendingAt(store.segment(shown.number), shown.t_ns) : null;
   const marked = (id) => ({ selected: selection === id, hovered: hovered === id });
   put(context, layout.clients, { ...clientsHub(shown), ...marked("clients") }, theme);
   if (only) {

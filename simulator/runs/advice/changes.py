@@ -1,0 +1,90 @@
+"""The lines to change in a proxy configuration to get the best configurations of a comparison or an experiment."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from django.utils.translation import gettext, ngettext
+
+from simulator.importers import proxies
+from simulator.runs.models import Experiment, ExperimentCell
+from simulator.runs.told import said
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.experiments import verdicts
+from simulator.scenarios.experiments.axes import name_of
+from simulator.scenarios.experiments.plan import cell_document, load_axis
+
+MAX_CHOICES = 8
+"""How many of an experiment's configurations are offered."""
+
+Choice = dict[str, object]
+"""{"title", "lane" or "cell", "suitable": whether it sustains the load and meets the SLO} and the keys of Changes.document."""
+
+
+def comparison_changes(lanes: Sequence[tuple[str, Mapping[str, object] | None]]) -> list[Choice]:
+    """One choice for each (title, translated summary), best first. Empty without a proxy configuration or before all lanes are done."""
+    ranked = []
+    for lane, (title, summary) in enumerate(lanes):
+        changes = summary and summary.get("changes")
+        if not summary or not isinstance(changes, dict):
+            return []
+        latency, objective = summary.get("latency_ms"), summary.get("objective")
+        p99 = latency["p99"] if isinstance(latency, dict) else None
+        served = bool(summary.get("stable") and summary.get("served", True))
+        suitable = served and p99 is not None and (not isinstance(objective, dict) or bool(objective["met"]))
+        ranked.append(((not suitable, not served, p99 or 0.0, lane), {"title": title, "lane": lane, "suitable": suitable, **changes}))
+    return [choice for _rank, choice in sorted(ranked, key=lambda entry: entry[0])]
+
+
+def experiment_changes(row: Experiment, document: ScenarioDocument, answer: Mapping[str, object] | None) -> list[Choice]:
+    """The best configurations of a finished experiment, best first. Empty without a proxy configuration."""
+    if document.proxy is None or row.unfinished or not answer:
+        return []
+    sizes = answer.get("sizes")
+    ranked = _sized(row, sizes) if isinstance(sizes, list) else _ranked(row, document)
+    found = []
+    for cell, suitable in ranked[:MAX_CHOICES]:
+        wanted = cell_document(document, row.plan, tuple(cell.at), cell.servers)
+        changes = proxies.lines_to_change(wanted, wanted.config)
+        if changes is not None:
+            found.append({"title": _title(row, document, cell), "cell": cell.number, "suitable": suitable, **changes.document(said)})
+    return found
+
+
+def _sized(row: Experiment, sizes: list[dict[str, object]]) -> list[tuple[ExperimentCell, bool]]:
+    """The cells that answer a sizing: fewest servers, or highest load, first."""
+    answers = [(size["at"], size["servers"]) for size in sizes if size["servers"] is not None]
+    sign = -1 if row.plan["sizing"].get("largest") else 1
+    cells = [cell for cell in row.cells.defer("records", "tail") if (cell.at, cell.servers) in answers]
+    return [(cell, True) for cell in sorted(cells, key=lambda cell: (sign * cell.servers, _p99(cell), cell.number))]
+
+
+def _ranked(row: Experiment, document: ScenarioDocument) -> list[tuple[ExperimentCell, bool]]:
+    """One cell for each configuration of a grid: the highest suitable load first, then the lowest p99."""
+    load, slo = load_axis(document, row.plan), verdicts.objective_of(document, row.plan)
+    ranked = []
+    for cell in row.cells.exclude(facts=None).defer("records", "tail"):
+        service = verdicts.served(cell.facts, slo)
+        suitable = bool(service and service.served and (slo is None or verdicts.meets(cell.facts, slo)))
+        level = 0 if load is None else row.plan["axes"][load]["values"][cell.at[load]]
+        ranked.append(((not suitable, -level if suitable else level, _p99(cell), cell.number), cell, suitable))
+    best: dict[tuple[int, ...], tuple[ExperimentCell, bool]] = {}
+    for _rank, cell, suitable in sorted(ranked, key=lambda entry: entry[0]):
+        best.setdefault(tuple(index for axis, index in enumerate(cell.at) if axis != load), (cell, suitable))
+    return list(best.values())
+
+
+def _p99(cell: ExperimentCell) -> float:
+    latency = (cell.facts or {}).get("latency_ms")
+    return float(latency["p99"]["mean"]) if latency and latency["p99"] else float("inf")
+
+
+def _title(row: Experiment, document: ScenarioDocument, cell: ExperimentCell) -> str:
+    return gettext(", ").join(_names(row, document, cell)) or gettext("the scenario")
+
+
+def _names(row: Experiment, document: ScenarioDocument, cell: ExperimentCell) -> Iterator[str]:
+    load = load_axis(document, row.plan)
+    for number, (axis, index) in enumerate(zip(row.plan["axes"], cell.at, strict=True)):
+        if number != load:
+            yield said(name_of(document, axis["path"], axis["values"][index]))
+    if cell.servers is not None and not row.plan["sizing"].get("largest"):
+        yield ngettext("{count} server", "{count} servers", cell.servers).format(count=cell.servers)

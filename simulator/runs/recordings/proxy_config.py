@@ -1,0 +1,96 @@
+"""Handles uploaded proxy configurations. A file is parsed in a job and never stored: only the options derived from it are."""
+
+from dataclasses import dataclass, field, replace
+from io import BytesIO
+from typing import BinaryIO
+
+from simulator.engine.words import N_
+from simulator.importers import logs, proxies
+from simulator.runs import Mistake, Phrase
+from simulator.runs.access import Who, needs_create
+from simulator.runs.advice.warnings import scenario_warnings
+from simulator.runs.jobs import web_jobs
+from simulator.runs.models import Scenario
+from simulator.runs.privacy.redaction import redacted_document
+from simulator.runs.shelf import save_scenario
+from simulator.runs.systems import strategy_titles
+from simulator.runs.told import said
+from simulator.scenarios.document import parse
+from simulator.scenarios.wants import one_of
+
+ADDRESS = "/api/recordings/proxy-config/"
+"""The endpoint for proxy configurations."""
+
+WRONG_ENDPOINT = N_("This is a proxy configuration. Send it to /api/recordings/proxy-config/ to create a scenario from it, or as "
+                    "proxy_config together with a request log.")
+
+
+@dataclass(frozen=True, slots=True)
+class ProxyFile:
+    """An uploaded configuration. `field` is the request's field that held it, and `upstream` the user's choice, if any."""
+
+    content: bytes = field(repr=False)
+    name: str
+    upstream: str | None = None
+    field: str = "file"
+
+    def upstreams(self) -> list[str]:
+        """The upstreams, backends or clusters that the user can choose from."""
+        return proxies.upstreams(BytesIO(self.content), self.name)
+
+    def setup(self) -> proxies.ProxySetup:
+        """The parsed file. Its `include` directives are not followed."""
+        try:
+            return proxies.read(BytesIO(self.content), self.name, self.upstream, include_root=None)
+        except Mistake as error:
+            raise Mistake("upstream" if error.field == "upstream" else self.field, error.sentence, error.status) from None
+
+
+@dataclass(frozen=True, slots=True)
+class LogSetup:
+    """What the user says about the setup that wrote a log, besides the number of servers. It overrides the configuration."""
+
+    workers: int | None = None
+    strategy: str | None = None
+    proxy: ProxyFile | None = None
+
+    def read(self) -> tuple[logs.CurrentSetup, proxies.ProxySetup | None]:
+        """The setup as the log importer takes it, and the parsed configuration if there is one."""
+        if self.strategy and self.strategy not in strategy_titles():
+            raise Mistake("strategy", Phrase(N_("{field} must be {wanted}."), field="strategy", wanted=one_of(strategy_titles())))
+        setup = self.proxy.setup() if self.proxy else None
+        current = setup.current() if setup else logs.CurrentSetup()
+        return replace(current, workers=self.workers or current.workers, strategy=self.strategy or current.strategy), setup
+
+
+def proxy_file(file: BinaryIO, filename: str, upstream: str | None, field: str = "file") -> ProxyFile:
+    """Read an upload. One byte more than the limit is enough for the parser to reject a larger file."""
+    file.seek(0)
+    return ProxyFile(file.read(proxies.MAX_BYTES + 1), filename, upstream or None, field)
+
+
+def preview_proxy_config(file: ProxyFile, base: Scenario | None, who: Who) -> dict[str, object]:
+    """{"upstreams", "upstream", "report"}. The last two are null until one of several upstreams is chosen."""
+    needs_create(who)
+    return web_jobs.call(_preview, file, base and redacted_document(base, who))
+
+
+def store_proxy_config(file: ProxyFile, base: Scenario | None, who: Who, visibility: str = "private", confirmed: bool = False) -> Scenario:
+    """Save a scenario with the file's load balancer. It has the traffic, actions and server capacities of `base`, if given."""
+    needs_create(who)
+    document = web_jobs.call(_document, file, base and redacted_document(base, who))
+    return save_scenario(document, who, visibility=visibility, confirmed=confirmed)
+
+
+def _document(file: ProxyFile, base: dict[str, object] | None) -> dict[str, object]:
+    return dict(proxies.apply(file.setup(), base))
+
+
+def _preview(file: ProxyFile, base: dict[str, object] | None) -> dict[str, object]:
+    upstreams = file.upstreams()
+    if file.upstream is None and len(upstreams) > 1:
+        return {"upstreams": upstreams, "upstream": None, "report": None}
+    setup = file.setup()
+    document = parse(dict(proxies.apply(setup, base)))
+    report = dict(proxies.report_of(document, said) or {}) | {"warnings": [said(warning) for warning in scenario_warnings(document)]}
+    return {"upstreams": upstreams, "upstream": file.upstream or next(iter(upstreams), None), "report": report}

@@ -1,0 +1,80 @@
+"""The request and response bodies for proxy configurations, and the advice that accompanies results."""
+
+from django.utils.translation import gettext_noop as N_
+from rest_framework import serializers as s
+
+UPSTREAM = N_("The upstream, backend or cluster to simulate. Required if the configuration has several.")
+WARNINGS = N_("Warnings about the log, the proxy configuration and settings that the strategy ignores.")
+
+
+class PreviewProxyConfig(s.Serializer):
+    """nginx.conf, the output of nginx -T, haproxy.cfg or Envoy YAML. The file is not stored."""
+
+    file = s.FileField()
+    upstream = s.CharField(required=False, max_length=1000, help_text=UPSTREAM)
+    scenario = s.SlugField(required=False, max_length=100, help_text=N_(
+        "The key of a load balancer scenario that supplies the traffic, actions and server capacities."))
+
+
+class NewProxyConfig(PreviewProxyConfig):
+    """A proxy configuration to create a scenario from. The file is not stored."""
+
+    visibility = s.ChoiceField(choices=("private", "unlisted", "public"), default="private")
+
+
+class LogSetupFields(s.Serializer):
+    """The setup that wrote a log."""
+
+    workers = s.IntegerField(required=False, min_value=1, max_value=10_000, help_text=N_(
+        "How many requests each server currently processes concurrently."))
+    strategy = s.CharField(required=False, max_length=100, help_text=N_("The name of the current load balancing strategy."))
+    proxy_config = s.FileField(required=False, help_text=N_("The configuration of the proxy that wrote the log. It is not stored."))
+    upstream = s.CharField(required=False, max_length=1000, help_text=UPSTREAM)
+
+
+class DirectiveShape(s.Serializer):
+    """How one directive was treated."""
+
+    directive = s.CharField()
+    line = s.IntegerField(allow_null=True, help_text=N_("Null for a default of the product."))
+    status = s.CharField(help_text=N_("used, approximated or ignored."))
+    note = s.CharField(allow_blank=True)
+
+
+class ProxyReportShape(s.Serializer):
+    """The directive report of a proxy configuration."""
+
+    product = s.CharField()
+    product_name = s.CharField()
+    directives = DirectiveShape(many=True)
+    warnings = s.ListField(child=s.CharField())
+
+
+class ProxyPreviewShape(s.Serializer):
+    """A preview of a proxy configuration. `upstream` and `report` are null until one of several upstreams is chosen."""
+
+    upstreams = s.ListField(child=s.CharField())
+    upstream = s.CharField(allow_null=True)
+    report = ProxyReportShape(allow_null=True)
+
+
+class ProxyChangesShape(s.Serializer):
+    """The lines to change in the proxy configuration to get one lane or one configuration of an experiment."""
+
+    title = s.CharField()
+    lane = s.IntegerField(required=False)
+    cell = s.IntegerField(required=False)
+    suitable = s.BooleanField(help_text=N_("Whether this configuration sustained the load and met the SLO."))
+    product = s.CharField()
+    edits = s.ListField(child=s.DictField(), help_text=N_("Each has file, line, place, remove and add. Empty if nothing needs to change."))
+    notes = s.ListField(child=s.CharField())
+    exact = s.BooleanField(help_text=N_("Whether the proxy can express every simulated option."))
+    text = s.CharField(allow_blank=True, help_text=N_("The edits as a diff."))
+
+
+class AdviceFields(s.Serializer):
+    """The advice that accompanies a comparison or an experiment."""
+
+    warnings = s.ListField(child=s.CharField(), help_text=WARNINGS)
+    changes = ProxyChangesShape(many=True, help_text=N_(
+        "Best configuration first. Empty until the results are complete, and unless the scenario came from a proxy configuration."))

@@ -1,0 +1,66 @@
+"""The setup form and the stage with the options of real proxies, which documents omit at their defaults."""
+
+import pytest
+from playwright.sync_api import expect
+
+from simulator.runs.systems import systems, with_validation
+from simulator.systems.load_balancer.config import Config
+from simulator.web.words import translated
+from tests.front import pages
+from tests.front.test_setup import form, shown  # noqa: F401  a fixture
+
+pytestmark = pytest.mark.proof
+
+STARTED = {"/api/runs/": (201, {"url": "/runs/1/"})}
+
+
+def load_balancer() -> dict:
+    return with_validation(translated(next(system for system in systems() if system["key"] == "load_balancer")))
+
+
+def submitted(page, asked) -> Config:
+    page.get_by_role("button", name="Run", exact=True).click()
+    page.wait_for_url("**/runs/1/")
+    return Config.model_validate(asked[-1][2]["document"]["config"])
+
+
+def test_omitted_options_show_their_defaults_and_can_be_set(shown):  # noqa: F811
+    page, asked = form(shown, STARTED)
+    page.get_by_text("More options").click()
+    expect(page.locator("#field-config-passive-fail_timeout_ms")).to_have_value("10000")
+    expect(page.locator("#field-config-retries-target")).to_have_value("any")
+    page.locator("#field-config-queue-on").check()
+    page.locator(".row-more summary").first.click()
+    page.locator("#field-config-servers-0-max_fails").fill("0")
+    expect(page.locator(".changes summary")).to_have_text("2 changes")
+    config = submitted(page, asked)
+    assert (config.queue.on, config.servers[0].max_fails, config.passive.on) == (True, 0, False)
+
+
+@pytest.mark.parametrize(("first", "second"), [("nginx", "envoy"), ("haproxy", "nginx"), ("nginx", "alb")])
+def test_a_preset_replaces_the_one_before(shown, first, second):  # noqa: F811
+    system = load_balancer()
+    page, asked = form(shown, STARTED, system=system)
+    for key in (first, second):
+        page.locator("#preset").select_option(key)
+        expect(page.locator("#preset")).to_have_value(key)
+    expect(page.locator(".preset-validation .tag")).to_have_text("validated" if second == "nginx" else "not validated")
+    preset = next(preset for preset in system["presets"] if preset["key"] == second)
+    assert submitted(page, asked) == Config.model_validate(pages.document()["config"] | preset["config"])
+
+
+def test_the_form_shows_the_servers_warnings_after_a_change(shown):  # noqa: F811
+    urls = pages.data()["urls"] | {"check": "/api/scenarios/check/"}
+    page, _asked = form(shown, {urls["check"]: (200, {"warnings": ["Weights are ignored."]})}, system=load_balancer(), urls=urls)
+    page.get_by_label("Weight, group 1").fill("3")
+    expect(page.get_by_role("list", name="Warnings")).to_have_text("Weights are ignored.")
+
+
+def test_the_length_of_the_proxy_queue_is_that_of_the_latest_sample(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    assert page.evaluate("""async () => {
+      const { pendingAt } = await import("/static/distviz/trace/balancers.js");
+      const segment = (balancers, pending) => ({ from_ns: 0, keyframe: { balancers }, tables: { samples: { t_ns: [10, 20], pending } } });
+      const two = [{ pending: 1 }, { pending: 2 }];
+      return [pendingAt(segment([{}]), 5), pendingAt(segment(two), 15), ...[0, 15, 20].map((at) => pendingAt(segment(two, [7, 9]), at))];
+    }""") == [None, *({"count": count, "exact": exact} for count, exact in ((3, False), (3, True), (7, False), (9, True)))]
