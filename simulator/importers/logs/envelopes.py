@@ -1,4 +1,4 @@
-"""Unwraps container formats into one request per line: JSON arrays, JMeter XML and JSON-wrapped log lines."""
+"""Unwraps container formats into one request per line: JSON arrays, JMeter XML, and log lines wrapped in JSON or CSV."""
 
 import json
 import re
@@ -8,6 +8,7 @@ from itertools import chain
 from xml.parsers import expat
 
 from simulator.engine.words import N_
+from simulator.importers.logs.csv_exports import message_column, message_lines
 from simulator.importers.logs.json_arrays import array_lines, line_of, wraps_array
 from simulator.importers.logs.json_lines import DECODER, object_in
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -30,6 +31,8 @@ def opened(pieces: Iterator[str]) -> Iterator[str]:
 def _envelope(text: str) -> Callable[[Iterator[str]], Iterator[str]] | None:
     if re.match(r"<\?xml|<testResults", text):
         return _jmeter
+    if (column := message_column(text)) is not None:
+        return partial(message_lines, column, _LONGEST)
     if wraps_array(re.sub(r"^(?://|#|```)[^\n]*\n\s*", "", text)):
         return array_lines
     line = next((line for line in text.split("\n", _FIRST)[:_FIRST] if line.startswith("{")), "")

@@ -25,15 +25,20 @@ _AT_ONCE = 1 << 13
 
 @dataclass
 class Rows:
-    """Rows of one text: columns[c][r] is a cell, lines[r] the number of its line. refused: (line, reason) of those without cells."""
+    """Rows of one text: columns[c][r] is a cell, lines[r] the number of its line. refused: (line, reason) of those without cells.
+
+    skipped: the number of lines that belong to the format but are not requests.
+    """
 
     columns: list[Sequence[Any]]
     lines: Sequence[int]
     refused: list[tuple[int, Phrase]] = field(default_factory=list)
+    skipped: int = 0
 
     def only(self, kept: Sequence[Any]) -> "Rows":
         """The rows for which `kept` is true."""
-        return Rows([list(compress(column, kept)) for column in self.columns], list(compress(self.lines, kept)), self.refused)
+        return Rows([list(compress(column, kept)) for column in self.columns], list(compress(self.lines, kept)), self.refused,
+                    self.skipped)
 
 
 class Cutter(Protocol):
@@ -84,6 +89,7 @@ class Lines:
             whole = whole.only([not rest and any(cells) for rest, cells in zip(odd, found, strict=True)])
             whole.refused = [(number, Phrase(self._reason)) for number, text in zip(lines, odd, strict=True)
                              if text.strip() and not (self._others and self._others.match(text))]
+            whole.skipped = sum(bool(text.strip()) for text in odd) - len(whole.refused)
         return whole
 
 
@@ -204,15 +210,16 @@ class Fields:
 class Objects:
     """A JSON object a line."""
 
-    def __init__(self, head: list[str]):
+    def __init__(self, head: list[str], parse: Callable[[str], dict[str, object] | None] = object_in):
+        self._parse = parse
         names: dict[str, None] = {}
         for line in head:
-            names |= dict.fromkeys(_names(object_in(line) or {}))
+            names |= dict.fromkeys(field_names(parse(line) or {}))
         self.columns = list(names)[:MAX_COLUMNS]
 
     def cut(self, texts: Iterable[str], wanted: Sequence[int]) -> Iterator[Rows]:
         """What an object lacks is ""."""
-        getters = [_getter(self.columns[at]) for at in wanted]
+        getters = [field_getter(self.columns[at]) for at in wanted]
         line = 1
         for text in texts:
             lines = text[:-1].split("\n")
@@ -233,7 +240,7 @@ class Objects:
                 return list(values)
         except (ValueError, RecursionError):
             pass
-        return [object_in(line) for line in lines]
+        return [self._parse(line) for line in lines]
 
 
 def _as_texts(cells: list[Any]) -> list[str]:
@@ -295,15 +302,17 @@ def _some(reader: Any) -> tuple[list[list[str]], list[int], list[int]]:
     return rows, lines, damaged
 
 
-def _names(value: dict[str, Any], prefix: str = "") -> Iterator[str]:
+def field_names(value: dict[str, Any], prefix: str = "") -> Iterator[str]:
+    """The names of an object's fields; nested ones are joined by dots."""
     for name, inner in value.items():
         if isinstance(inner, dict) and prefix.count(".") < 3:
-            yield from _names(inner, f"{prefix}{name}.")
+            yield from field_names(inner, f"{prefix}{name}.")
         else:
             yield f"{prefix}{name}"[:200]
 
 
-def _getter(name: str) -> Callable[[dict[str, Any]], Any]:
+def field_getter(name: str) -> Callable[[dict[str, Any]], Any]:
+    """A function that returns the field `name` of an object, or "". The keys themselves may contain dots."""
     steps = name.split(".")
     if len(steps) == 1:
         return lambda value: value.get(name, "")
@@ -312,8 +321,10 @@ def _getter(name: str) -> Callable[[dict[str, Any]], Any]:
         if name in value:
             return value[name]
         found: Any = value
+        key = ""
         for step in steps:
-            found = found.get(step, "") if isinstance(found, dict) else ""
-        return found
+            key += step
+            found, key = (found[key], "") if isinstance(found, dict) and key in found else (found, f"{key}.")
+        return "" if key else found
 
     return dig

@@ -20,6 +20,9 @@ from simulator.scenarios.recordings.columns import Column
 Hash = Literal["nginx_uri", "nginx_path", "nginx_address", "nginx_binary_address", "nginx_ip_hash", "haproxy_uri", "haproxy_uri_whole",
                "haproxy_source"]
 
+CRC32, IP_HASH, HAPROXY = 1, 2, 3
+"""The families of hash functions. A strategy uses only values of its own family."""
+
 _REQUEST_LINE = re.compile(r"(?:[A-Z][A-Z_-]* +)?(.*?)(?: HTTP/[\d.]+)?", re.S)
 _ORIGIN = re.compile(rb"^[a-zA-Z][\w+.-]*://[^/?]*")
 _NGINX_ESCAPE = re.compile(rb"\\x([0-9A-Fa-f]{2})")
@@ -33,14 +36,15 @@ def source_role(name: str) -> Literal["path", "client"]:
 
 
 def hashes(name: Hash, texts: Sequence[str]) -> Column:
-    """The hash of each request line, URI or client address, as uint32."""
+    """The hash of each request line, URI or client address, as int64. The bits above the lowest 32 hold the function's family."""
     indices = {text: index for index, text in enumerate(dict.fromkeys(texts))}
     if name in _OF_TEXT:
         values = np.fromiter(map(_OF_TEXT[name], indices), np.uint32, len(indices))
     else:
         uris = [_uri(text, _HAPROXY_ESCAPE) for text in indices]
         values = _sdbm(uris if name == "haproxy_uri_whole" else [uri.partition(b"?")[0] for uri in uris])
-    return values[np.fromiter(map(indices.__getitem__, texts), np.int64, len(texts))]
+    family = IP_HASH if name == "nginx_ip_hash" else CRC32 if name.startswith("nginx") else HAPROXY
+    return (values.astype(np.int64) | family << 32)[np.fromiter(map(indices.__getitem__, texts), np.int64, len(texts))]
 
 
 def _uri(text: str, escape: re.Pattern[bytes]) -> bytes:
@@ -88,10 +92,10 @@ def _source(text: str) -> int:
 
 
 def _sdbm(keys: list[bytes]) -> Column:
-    """The sdbm hash of each key: a polynomial in 65599 whose coefficients are the bytes, which HAProxy reads as signed."""
+    """The sdbm hash of each key: a polynomial in 65599 whose coefficients are the bytes."""
     lengths = np.fromiter(map(len, keys), np.int64, len(keys))
     ends = np.cumsum(lengths)
-    characters = np.frombuffer(b"".join(keys), np.int8).astype(np.uint32)
+    characters = np.frombuffer(b"".join(keys), np.uint8).astype(np.uint32)
     exponents = np.repeat(ends - 1, lengths) - np.arange(len(characters))
     sums = np.zeros(len(characters) + 1, np.uint32)
     np.cumsum(characters * _SDBM_POWERS[exponents % len(_SDBM_POWERS)], dtype=np.uint32, out=sums[1:])

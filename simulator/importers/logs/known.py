@@ -17,8 +17,13 @@ NS = 1e-9
 
 _ENVOY = '[%START_TIME%] "%REQ(:METHOD)% %REQ(X-ENVOY-ORIGINAL-PATH?:PATH)% %PROTOCOL%" %RESPONSE_CODE% %RESPONSE_FLAGS% '
 _TIMES = "%BYTES_RECEIVED% %BYTES_SENT% %DURATION% %RESP(X-ENVOY-UPSTREAM-SERVICE-TIME)%"
+_ISTIO = (f'{_ENVOY}%RESPONSE_CODE_DETAILS% %CONNECTION_TERMINATION_DETAILS% "%UPSTREAM_TRANSPORT_FAILURE_REASON%" {_TIMES} '
+          '"%REQ(X-FORWARDED-FOR)%"')
+_MIXER = f'{_ENVOY}"%DYNAMIC_METADATA(istio.mixer:status)%" "%UPSTREAM_TRANSPORT_FAILURE_REASON%" {_TIMES} "%REQ(X-FORWARDED-FOR)%"'
+_HOST = ' "%REQ(USER-AGENT)%" "%REQ(X-REQUEST-ID)%" "%REQ(:AUTHORITY)%" "%UPSTREAM_HOST%"'
 _AWS_TIMES = "$request_processing_time ${}_processing_time $response_processing_time "
 _AWS_REQUEST = '$elb_status_code ${}_status_code $received_bytes $sent_bytes "$request" "$user_agent"'
+_ALB = f"$type $time $elb $client $target {_AWS_TIMES.format('target')}{_AWS_REQUEST.format('target')}"
 _AWS = {"time": "$time", "duration_factor": S, "status": "$elb_status_code", "path": "$request", "client": "$client"}
 
 _GIN = "[GIN] $time | $status | $latency | $client | $padded_method"
@@ -30,15 +35,16 @@ class Known:
 
     mapping: fields of a Mapping. A tuple lists alternative column names; the first one present is used.
     marks: columns that the format always has, in lower case.
-    patterns: the possible line formats, newest first.
+    patterns: the possible line formats. The first is the default; detection takes the longest that fits.
     only: {column: regular expression} that the row of a request matches.
     others: a regular expression for lines that are not requests.
     note: a warning for the user.
     tick_ns: the approximate timestamp resolution, regardless of the digits written.
+    started: a column with the start time, for the requests whose duration the format does not log.
     """
 
     title: str
-    kind: Literal["lines", "table", "objects", "fields"]
+    kind: Literal["lines", "table", "objects", "fields", "records"]
     mapping: Mapping[str, object]
     marks: tuple[str, ...] = ()
     patterns: tuple[str, ...] = ()
@@ -46,6 +52,7 @@ class Known:
     others: str = ""
     note: str = ""
     tick_ns: int = 0
+    started: str = ""
 
 
 KNOWN: dict[str, Known] = {
@@ -57,22 +64,27 @@ KNOWN: dict[str, Known] = {
         '"$http_user_agent" $request_length $request_time [$proxy_upstream_name] $upstream_addr '
         "$upstream_response_length $upstream_response_time $upstream_status")),
     "traefik": Known("Traefik", "lines", {
-        "time": "$time", "duration": "$duration", "duration_factor": MS, "status": "$status", "path": "$request"}, patterns=(
-        '$client - $user [$time] "$request" $status $size "$referer" "$user_agent" $count $quoted_texts ${duration}ms',)),
+        "time": "$time", "duration": "$duration", "duration_factor": MS, "status": "$status", "path": "$request", "server": "$server_url",
+        "client": "$client"}, patterns=(
+        '$client - $user [$time] "$request" $status $size "$referer" "$user_agent" $count $traefik_router $server_url ${duration}ms',)),
     "haproxy": Known("HAProxy", "lines", {
         "time": "$accept_date", "duration": "$Ta", "upstream": "$Tr", "duration_factor": MS, "status": "$status_code",
         "path": "$http_request", "server": "$backend", "retries": "$retries", "queued": "$Tw", "client": "$client"}, patterns=(
         "$client [$accept_date] $frontend $backend $TR/$Tw/$Tc/$Tr/$Ta $status_code $bytes_read $request_cookie $response_cookie "
         '$termination $actconn/$feconn/$beconn/$srv_conn/$retries $srv_queue/$backend_queue $headers"$http_request"',)),
+    "haproxy_tcp": Known("HAProxy, TCP", "lines", {
+        "time": "$accept_date", "duration": "$Tt", "duration_factor": MS, "server": "$backend", "retries": "$retries", "queued": "$Tw",
+        "client": "$client"}, patterns=(
+        "$client [$accept_date] $frontend $backend $Tw/$Tc/$Tt $bytes_read $termination $actconn/$feconn/$beconn/$srv_conn/$retries "
+        "$srv_queue/$backend_queue",), note=N_("Each line of this log is a connection, which may carry many requests.")),
     "envoy": Known("Envoy", "lines", {}, patterns=(
-        f'{_ENVOY}{_TIMES} "%REQ(X-FORWARDED-FOR)%"',
-        f'{_ENVOY}%RESPONSE_CODE_DETAILS% %CONNECTION_TERMINATION_DETAILS% "%UPSTREAM_TRANSPORT_FAILURE_REASON%" {_TIMES} '
-        '"%REQ(X-FORWARDED-FOR)%"',
-        f'{_ENVOY}"%DYNAMIC_METADATA(istio.mixer:status)%" "%UPSTREAM_TRANSPORT_FAILURE_REASON%" {_TIMES} "%REQ(X-FORWARDED-FOR)%"')),
+        f'{_ENVOY}{_TIMES} "%REQ(X-FORWARDED-FOR)%"', _ISTIO, _MIXER, f'{_ENVOY}{_TIMES} "%REQ(X-FORWARDED-FOR)%"{_HOST}',
+        _ISTIO + _HOST, f"{_ISTIO}{_HOST} %UPSTREAM_CLUSTER%", f"{_MIXER}{_HOST} %UPSTREAM_CLUSTER%")),
     "aws_alb": Known("AWS Application Load Balancer", "lines", _AWS | {
-        "time_is": "end", "upstream": "$target_processing_time", "server": "$target",
+        "time_is": "end", "upstream": "$target_processing_time", "server": "$target", "backend": "$target_group_arn",
         "duration": "$request_processing_time + $target_processing_time + $response_processing_time"}, patterns=(
-        f"$type $time $elb $client $target {_AWS_TIMES.format('target')}{_AWS_REQUEST.format('target')}",)),
+        _ALB, f'{_ALB} $ssl_cipher $ssl_protocol $target_group_arn "$trace_id" "$domain_name" "$chosen_cert_arn" $matched_rule_priority '
+              "$request_creation_time"), started="$request_creation_time"),
     "aws_elb": Known("AWS Classic Load Balancer", "lines", _AWS | {
         "upstream": "$backend_processing_time", "server": "$backend",
         "duration": "$request_processing_time + $backend_processing_time + $response_processing_time"}, patterns=(
@@ -105,15 +117,18 @@ KNOWN: dict[str, Known] = {
         "method": "cs-method", "path": ("cs-uri-stem", "cs-uri"), "query": "cs-uri-query"}),
     "traefik_json": Known("Traefik, JSON", "objects", {
         "time": "StartUTC", "duration": "Duration", "upstream": "OriginDuration", "duration_factor": NS,
-        "status": "DownstreamStatus", "method": "RequestMethod", "path": "RequestPath"},
+        "status": "DownstreamStatus", "method": "RequestMethod", "path": "RequestPath", "server": ("ServiceAddr", "BackendAddr"),
+        "retries": "RetryAttempts", "backend": ("ServiceName", "BackendName"), "client": "ClientHost"},
         marks=("startutc", "duration", "downstreamstatus")),
     "caddy": Known("Caddy", "objects", {
         "time": "ts", "time_is": "end", "duration": "duration", "duration_factor": S, "status": "status",
-        "method": "request.method", "path": "request.uri"}, marks=("ts", "duration", "status", "request.uri"), only={"request.uri": "."}),
+        "method": "request.method", "path": "request.uri", "client": ("request.client_ip", "request.remote_ip")},
+        marks=("ts", "duration", "status", "request.uri"), only={"request.uri": "."}),
     "envoy_json": Known("Envoy, JSON", "objects", {
         "time": "start_time", "duration": "duration", "duration_factor": MS, "status": "response_code", "method": "method",
         "upstream": ("upstream_service_time", "x-envoy-upstream-service-time", "response_duration"),
-        "path": ("path", "x-envoy-original-path", "x-envoy-origin-path")}, marks=("start_time", "duration", "response_code")),
+        "path": ("path", "x-envoy-original-path", "x-envoy-origin-path"), "server": "upstream_host", "backend": "upstream_cluster",
+        "client": "downstream_remote_address"}, marks=("start_time", "duration", "response_code")),
     "vegeta": Known("Vegeta", "objects", {
         "time": "timestamp", "duration": "latency", "duration_factor": NS, "status": "code", "method": "method", "path": "url"},
         marks=("timestamp", "latency", "code", "seq")),
@@ -151,6 +166,8 @@ KNOWN: dict[str, Known] = {
     "azure_functions": Known("Azure Functions", "table", {
         "time": "end_timestamp", "time_is": "end", "time_unit": "s", "duration": "duration", "duration_factor": S,
         "demand": "duration", "demand_factor": S, "key": "func"}, marks=("app", "func", "end_timestamp", "duration")),
+    "ltsv": Known("LTSV", "records", {}),
+    "text": Known(N_("application log"), "records", {}),
 }
 """The first matching format is used."""
 

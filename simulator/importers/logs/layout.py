@@ -6,10 +6,13 @@ from collections.abc import Iterator
 from functools import lru_cache
 
 from simulator.engine.words import N_
-from simulator.importers.logs.formats import Combined, Cutter, Fields, Lines, Objects, Rows, Table, reading
+from simulator.importers.logs.formats import Combined, Cutter, Fields, Lines, Rows, Table, reading
+from simulator.importers.logs.jmeter import COLUMNS as JMETER_COLUMNS
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.messages import application_line, ltsv
 from simulator.importers.logs.patterns import Manner, json_names, parsed
+from simulator.importers.logs.records import Records, objects, with_message
 from simulator.importers.logs.times import usual_unit
 from simulator.importers.logs.vocabulary import normalized
 from simulator.scenarios.mistake import Mistake
@@ -38,7 +41,7 @@ def cutter(mapping: Mapping, head: list[str]) -> Cutter:
     """The parser that splits a file starting with `head` into the columns that `mapping` refers to."""
     known = KNOWN.get(mapping.format)
     if mapping.pattern and json_names(mapping.pattern):
-        return Objects(head)
+        return objects(head)
     if pattern := mapping.pattern or (known.patterns[0] if known and known.patterns else ""):
         return fitted(pattern, tuple(line[:SEEN] for line in head), known.others if known else "")[0]
     if mapping.format == "combined":
@@ -46,10 +49,15 @@ def cutter(mapping: Mapping, head: list[str]) -> Cutter:
     if mapping.format in ("nginx", "apache", "pattern"):
         raise Mistake("mapping.pattern", N_("mapping.pattern is missing: paste log_format, LogFormat or Envoy's format string."))
     if mapping.format in ("jsonl", "nginx_json") or (known and known.kind == "objects"):
-        return Objects(head)
+        return objects(head) if known else with_message(objects(head), head)
+    if known and known.kind == "records":
+        return Records(head, ltsv if mapping.format == "ltsv" else application_line)
     if known and known.kind == "fields":
         return Fields(head)
-    return table(head, mapping.delimiter, mapping.header)
+    found = table(head, mapping.delimiter, mapping.header)
+    if mapping.format == "jmeter_csv" and not mapping.header:
+        found.columns[:len(JMETER_COLUMNS)] = JMETER_COLUMNS[:len(found.columns)]
+    return found if known else with_message(found, head)
 
 
 def delimiter_of(lines: list[str]) -> str:

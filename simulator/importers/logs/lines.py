@@ -82,7 +82,10 @@ def _check_line(length: int, limits: Limits) -> None:
 
 def _pieces(chunks: Iterator[bytes], otherwise: str) -> Iterator[str]:
     """Decoded, with "\\n" for every kind of line end."""
-    first = next(chunks)
+    start = bytearray(next(chunks))
+    while len(start) < CHUNK // 4 and (more := next(chunks, b"")):  # a gzip member may hold only the header
+        start += more
+    first = bytes(start)
     if is_binary(first):
         yield from as_text(chain([first], chunks))
         return

@@ -6,13 +6,14 @@ from operator import itemgetter
 import numpy as np
 
 from simulator.engine.words import N_
+from simulator.importers.logs.backends import mixed_backends
 from simulator.importers.logs.formats import Rows
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import cutter
 from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.proposal import propose
-from simulator.importers.logs.remarks import check, no_requests, remarks, spread_remark
+from simulator.importers.logs.remarks import check, no_requests, none_selected, remarks, settle_unit, spread_remark
 from simulator.importers.logs.roles import Roles
 from simulator.importers.logs.source import Source
 from simulator.importers.logs.ticks import coarse_tick, spread
@@ -30,8 +31,8 @@ def read_requests(source: Source, mapping: Mapping | None = None, limits: Limits
     parser = cutter(mapping, source.head)
     roles = Roles(mapping, parser, source.head)
     log = _Log((limits or Limits()).max_rows)
-    for rows in parser.cut(source.texts(), roles.indices):
-        log.add(roles.requests_only(rows), roles)
+    for rows in roles.selection.requests(parser.cut(source.texts(), roles.indices)):
+        log.add(rows, roles)
     return log.requests(mapping, roles)
 
 
@@ -66,10 +67,11 @@ class _Log:
         """All requests, sorted by start time and shifted so that the first starts at 0."""
         columns = self._columns
         if not columns.count:
-            raise no_requests(self._refused, self._refused_total)
+            raise none_selected(roles.selection.excluded) if roles.selection.excluded else no_requests(self._refused, self._refused_total)
         columns.end()
         for times in slices(columns["time"]):
             times[:] = roles.times.corrected(times)
+        settle_unit(columns, mapping, roles)
         check(columns, mapping, roles)
         warnings = remarks(columns, self._refused_total, mapping, roles)
         endpoints = roles.endpoints.finalize(columns["endpoint"]) if "endpoint" in columns else []
@@ -80,6 +82,8 @@ class _Log:
         servers = roles.servers.finalize(columns["server"]) if "server" in columns else []
         for name in () if servers else ("server", "attempts", "line"):
             columns.pop(name, None)
+        if mixed := mixed_backends(columns, servers, roles.backends, mapping):
+            warnings.append(mixed)
         if "queued" in columns and columns["queued"].max() <= 0:
             del columns["queued"]
         tick = _spread(columns, mapping) if mapping.spread else 0

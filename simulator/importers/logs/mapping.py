@@ -1,14 +1,14 @@
 """Which column of a file is the time of arrival and which is the demand, and how to read them."""
 
 from decimal import Decimal
-from typing import Literal
+from typing import Annotated, Literal
 
 from pydantic import BaseModel, ConfigDict, Field, model_serializer
 
 from simulator.engine.words import N_
 from simulator.scenarios.checked import checked, loaded
 from simulator.importers.logs.hashes import Hash
-from simulator.importers.logs.known import KNOWN
+from simulator.importers.logs.known import KNOWN, Known
 from simulator.importers.logs.patterns import roles
 
 FACTOR = 0.001
@@ -18,9 +18,9 @@ Format = Literal[
     "csv", "jsonl", "combined", "pattern", "nginx", "apache", "ingress_nginx", "traefik", "haproxy", "envoy", "aws_alb", "aws_elb",
     "aws_nlb", "gatling", "vegeta_csv", "aws_cloudfront", "iis", "w3c", "nginx_json", "traefik_json", "caddy", "envoy_json", "vegeta", "k6_json",
     "jmeter_xml", "mooncake", "k6_csv", "jmeter_csv", "ab",
-    "azure_functions", "gin", "har", "ecs", "elastic_apm"]
+    "azure_functions", "gin", "har", "ecs", "elastic_apm", "haproxy_tcp", "ltsv", "text"]
 
-OPTIONAL = ("server", "retries", "queued", "client")
+OPTIONAL = ("server", "retries", "queued", "client", "backend")
 """Columns of a known format that a custom pattern may leave out."""
 
 _FIRST = {"format", "header", "delimiter", "time", "time_unit", "demand", "demand_factor"}
@@ -42,7 +42,8 @@ class Mapping(BaseModel):
     time_is says which moment of a request the time is; spread: requests of one tick of a coarse clock
     are spread over it.
 
-    A proxy's log may also have server (the upstream server), retries, queued (the time in the proxy's queue) and client (its address).
+    A proxy's log may also have server (the upstream server), retries, queued (the time in the proxy's queue), client (its address) and
+    backend (the group of servers). only: conditions such as "host=shop.*" or "path!=/health" that a row must meet.
     hash selects the hash function of NGINX or HAProxy that is applied to each request's path or client.
     """
 
@@ -75,6 +76,8 @@ class Mapping(BaseModel):
     retries: str | None = Field(default=None, title=N_("Retries"), min_length=1, max_length=200)
     queued: str | None = Field(default=None, title=N_("Time in the proxy's queue"), min_length=1, max_length=200)
     client: str | None = Field(default=None, title=N_("Client address"), min_length=1, max_length=200)
+    backend: str | None = Field(default=None, title=N_("Backend"), min_length=1, max_length=200)
+    only: list[Annotated[str, Field(max_length=500)]] | None = Field(default=None, title=N_("Row conditions"), max_length=20)
     hash: Hash | None = Field(default=None, title=N_("Hash function of the proxy"))
 
     @model_serializer(mode="wrap")
@@ -93,12 +96,16 @@ def parse_mapping(raw: dict | str | bytes) -> Mapping:
     return checked(Mapping, _of_pattern(told) | told, "mapping")
 
 
+def known_fields(known: Known, pattern: str) -> dict[str, object]:
+    """The Mapping fields of a known format when its lines follow `pattern`."""
+    return {name: value for name, value in known.mapping.items() if name not in OPTIONAL or str(value) in pattern}
+
+
 def _of_pattern(told: dict) -> dict:
     """What a known pattern, or the variables of another, say without being asked."""
     known = KNOWN.get(told["format"]) if isinstance(told.get("format"), str) else None
     if known and known.patterns and known.mapping:
-        pattern = str(told.get("pattern") or known.patterns[0])
-        return {name: value for name, value in known.mapping.items() if name not in OPTIONAL or str(value) in pattern}
+        return known_fields(known, str(told.get("pattern") or known.patterns[0]))
     pattern = told.get("pattern") or (known.patterns[0] if known and known.patterns else None)
     if isinstance(pattern, str):
         return roles(pattern, "time" in told)

@@ -18,6 +18,7 @@ _APACHE_TIME = re.compile(r"%\{[^}]*\}t(?:[ .,:]?%\{[^}]*\}t)*")
 
 _OWN = {
     "$quoted_texts": '"[^\\n]*"',  # up to the last quote: Traefik occasionally omits one
+    "$traefik_router": r"[^ \n]*+(?: (?![^ \n]++ \d++ms)[^ \n]*+)*+",  # may contain spaces, and quotes may be missing
     "$padded_method": "[A-Z]++ *+"}
 _BLANKS = {"time_local": 1, "request": 2, "%r": 2}
 _DIRECTIVES = (
@@ -28,21 +29,23 @@ _QUOTED = re.compile(r"""'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*\"""")
 MEANINGS: dict[str, list[tuple[str, dict[str, object]]]] = {
     "time": [
         (r"\$msec", {"time_unit": "s", "time_is": "end"}), (r"\$time_(iso8601|local)", {"time_is": "end"}),
-        (r"%\{(end:)?sec\}t", {"time_unit": "s"}), (r"%\{(end:)?msec\}t", {"time_unit": "ms"}),
-        (r"%\{(end:)?usec\}t", {"time_unit": "us"}), (r"%(\{.*\})?t", {}), (r"%START_TIME.*", {})],
+        (r"%\{(end:|begin:)?sec\}t", {"time_unit": "s"}), (r"%\{(end:|begin:)?msec\}t", {"time_unit": "ms"}),
+        (r"%\{(end:|begin:)?usec\}t", {"time_unit": "us"}), (r"%(\{.*\})?t", {}), (r"%START_TIME.*", {})],
     "duration": [
-        (r"\$request_time", {"duration_factor": 1.0}), (r"%(D|\{us\}T)", {"duration_factor": 1e-6}),
+        (r"\$request_time", {"duration_factor": 1.0}), (r"%\{us\}T", {"duration_factor": 1e-6}),
+        (r"%D", {}),  # microseconds, but milliseconds in Tomcat before version 10
         (r"%\{ms\}T", {"duration_factor": 1e-3}), (r"%(\{s\})?T", {"duration_factor": 1.0}), (r"%DURATION%", {"duration_factor": 1e-3})],
     "upstream": [
         (r"\$upstream_response_time", {"duration_factor": 1.0}),
-        (r"%RESP\(X-ENVOY-UPSTREAM-SERVICE-TIME\)%", {"duration_factor": 1e-3})],
+        (r"%RESP(ONSE_HEADER)?\((?i:X-ENVOY-UPSTREAM-SERVICE-TIME)\)%", {"duration_factor": 1e-3})],
     "status": [(r"\$status", {}), (r"%>s", {}), (r"%<?s", {}), (r"%RESPONSE_CODE%", {})],
-    "method": [(r"\$request_method", {}), (r"%m", {}), (r"%REQ\(:METHOD\)%", {})],
+    "method": [(r"\$request_method", {}), (r"%m", {}), (r"%REQ(UEST_HEADER)?\((?i::METHOD)\)%", {})],
     "path": [(r"\$request", {}), (r"%r", {}), (r"\$request_uri", {}), (r"\$uri", {}), (r"%U", {}),
-             (r"%REQ\((X-ENVOY-ORIGINAL-PATH\?)?:PATH\)%", {})],
+             (r"%REQ(UEST_HEADER|_WITHOUT_QUERY)?\((?i:(X-ENVOY-ORIGINAL-PATH\?)?:PATH)\)(:\d+)?%", {}), (r"%PATH\b.*", {})],
     "query": [(r"\$(args|query_string)", {}), (r"%q", {})],
     "server": [(r"\$upstream_addr", {}), (r"%UPSTREAM_HOST%", {}), (r"%UPSTREAM_REMOTE_ADDRESS%", {}),
                (r"%\{BALANCER_WORKER_(NAME|ROUTE)\}e", {})],
+    "backend": [(r"\$proxy_upstream_name", {}), (r"\$proxy_host", {}), (r"%UPSTREAM_CLUSTER(_RAW)?%", {})],
     "client": [(r"\$remote_addr", {}), (r"%[ah]", {}), (r"%DOWNSTREAM_REMOTE_ADDRESS(_WITHOUT_PORT)?%", {})],
 }
 """For each role, the variables that can fill it in order of preference, and the Mapping fields that each implies."""
@@ -136,6 +139,8 @@ def roles(text: str, timed: bool = False) -> dict[str, object]:
                 break
     if "time" not in found and not timed:
         raise Mistake("mapping.pattern", N_("mapping.pattern has no timestamp. Add $time_local, $time_iso8601, $msec, %t or %START_TIME%."))
+    if names.get(str(found.get("time")), "").startswith("%{end:"):
+        found["time_is"] = "end"
     if "upstream" in found:
         found.setdefault("duration", found["upstream"])
     return found

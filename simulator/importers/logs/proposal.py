@@ -1,27 +1,35 @@
 """Proposes how to read a file: its format by name where it is known, else its columns by what they are called and hold."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from collections.abc import Mapping as Names
-from decimal import Decimal
 from itertools import pairwise
 from typing import Any
 
+from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.importers.logs.formats import Combined, Cutter, Fields, Objects
+from simulator.importers.logs.choice import (
+    are_durations, balancing_columns, duration_column, is_phase, is_setting, parsed_times, time_penalties)
+from simulator.importers.logs.dialects import dialect_of
+from simulator.importers.logs.duplicates import proposed_conditions
+from simulator.importers.logs.formats import Combined, Cutter, Fields
 from simulator.importers.logs.inference import inferred
+from simulator.importers.logs.jmeter import headerless_delimiter
 from simulator.importers.logs.known import KNOWN, SUMMARIES, Known
 from simulator.importers.logs.layout import SEEN, cutter, delimiter_of, first_rows, fitted, has_header, column_indices, table
-from simulator.importers.logs.mapping import FACTOR, Mapping, parse_mapping
+from simulator.importers.logs.mapping import FACTOR, Mapping, known_fields, parse_mapping
+from simulator.importers.logs.messages import application_line, has_time, ltsv, prefixed_object
 from simulator.importers.logs.patterns import Manner, parsed, roles
+from simulator.importers.logs.records import Records, objects, with_message
 from simulator.importers.logs.remarks import no_requests
-from simulator.scenarios.recordings.requests import UNKNOWN
 from simulator.importers.logs.ticks import tick_of
 from simulator.importers.logs.times import NotATime, scaled, usual_unit
+from simulator.importers.logs.unit_evidence import bare_numbers, measured_unit, out_of_order
 from simulator.importers.logs.units import are_status_codes, time_unit
-from simulator.importers.logs.values import BAD, Times, decimal_mark, lengths
-from simulator.importers.logs.vocabulary import ROLES, UNIT_SECONDS, normalized, is_clock, is_end, is_length, is_start, plain, unit_of
+from simulator.importers.logs.values import BAD, Times, decimal_mark
+from simulator.importers.logs.vocabulary import (
+    ROLES, UNIT_SECONDS, is_application_log, is_clock, is_end, is_length, is_start, normalized, plain, unit_of)
 
 _LINES = 60
 _NGINX = {"request_time", "upstream_response_time", "body_bytes_sent", "body_bytes", "time_local", "time_iso8601", "http_user_agent"}
@@ -39,6 +47,8 @@ def propose(head: list[str]) -> Mapping:
     places = column_indices(mapping.time, cutting.columns)
     texts = [" ".join(row[at] for at in places) for row in rows]
     times = Times(time_unit(mapping, texts)[0], decimal_mark(texts, mapping.delimiter)).column(texts)
+    if conditions := proposed_conditions(mapping, cutting.columns, list(zip(*rows, strict=True))):
+        mapping = mapping.model_copy(update={"only": conditions})
     ticking = mapping.format in KNOWN and KNOWN[mapping.format].tick_ns
     return mapping.model_copy(update={"spread": True}) if ticking or tick_of(times[times != BAD]) else mapping
 
@@ -60,6 +70,11 @@ def agreed(mapping: Mapping | dict[str, Any] | None, head: list[str]) -> Mapping
 def _columns(mapping: Names[str, Any], head: list[str]) -> dict[str, Any]:
     """What else to say of a file whose format alone is told, so that its columns are found."""
     form = mapping.get("format", "pattern")
+    known = KNOWN.get(form) if isinstance(form, str) else None
+    if known and known.patterns and "pattern" not in mapping and (found := _known_lines(form, [line[:SEEN] for line in head if line.strip()])):
+        return {"format": form} | ({"pattern": found.pattern} if found.pattern else {})
+    if "time" not in mapping and form in ("ltsv", "text"):
+        return {"format": form} | _unnamed(Records(head, ltsv if form == "ltsv" else application_line), head, True)
     if "time" in mapping or form not in ("csv", "jsonl"):
         return {"format": form}
     settled: dict[str, Any] = {}
@@ -67,13 +82,14 @@ def _columns(mapping: Names[str, Any], head: list[str]) -> dict[str, Any]:
         lines = [line[:SEEN] for line in head if line.strip()]
         delimiter = str(mapping.get("delimiter", delimiter_of(lines)))
         settled = {"delimiter": delimiter, "header": mapping.get("header", has_header(lines, delimiter))}
-    return {"format": form} | settled | _unnamed(table(head, **settled) if settled else Objects(head), head, form == "jsonl")
+    return {"format": form} | settled | _unnamed(with_message(table(head, **settled) if settled else objects(head), head), head, not settled)
 
 
 def _unnamed(cutter: Cutter, head: list[str], logged: bool) -> dict[str, Any]:
     """The columns of a format that nobody knows."""
     rows = first_rows(cutter, head)
-    return _by_name({name: [row[at] for row in rows] for at, name in enumerate(cutter.columns)}, logged)
+    return _by_name({name: [row[at] for row in rows] for at, name in enumerate(cutter.columns)},
+                    logged or is_application_log(cutter.columns))
 
 
 def _proposed(head: list[str]) -> Mapping:
@@ -81,10 +97,50 @@ def _proposed(head: list[str]) -> Mapping:
     if not lines:
         raise Mistake("file", N_("The file is empty."))
     if sum(line.lstrip().startswith("{") for line in lines) * 2 > len(lines):
-        return _named("jsonl", Objects(head), head, "objects", {})
+        return _named("jsonl", objects(head), head, "objects", {})
     if any(line.lstrip('"').startswith("#Fields:") for line in lines):
         return _named("w3c", Fields(head), head, "fields", {})
-    return _lines(lines) or _table(head, lines)
+    if delimiter := headerless_delimiter(lines):
+        return Mapping.model_validate({"format": "jmeter_csv", "header": False, "delimiter": delimiter, **KNOWN["jmeter_csv"].mapping})
+    if sum(bool(ltsv(line)) for line in lines) * 2 > len(lines):
+        return Mapping.model_validate({"format": "ltsv", **_unnamed(Records(head, ltsv), head, True)})
+    found = _lines(lines)
+    if found and (found.format not in ("nginx", "apache") or _is_access_log(found, lines)):
+        return found
+    return _application(head, lines, found) or found or _table(head, lines)
+
+
+def _is_access_log(mapping: Mapping, lines: list[str]) -> bool:
+    """Whether an inferred pattern needs no second opinion: it has a quoted request, or nearly all lines follow it and have a duration."""
+    return mapping.path == "$request" or bool(mapping.duration) and fitted(mapping.pattern or "", tuple(lines))[1] > 0.95
+
+
+def _application(head: list[str], lines: list[str], inferred_mapping: Mapping | None) -> Mapping | None:
+    """The Mapping of an application's log in which some lines report a completed request, as JSON or as text; None for other files."""
+    if _is_header(lines):
+        return None
+    for form, parser in (("jsonl", objects(head)), ("text", Records(head, application_line))):
+        try:
+            found = _named(form, parser, head, "objects" if form == "jsonl" else "records", {})
+        except Mistake:
+            continue
+        mostly_json = form == "jsonl" and sum(prefixed_object(line) is not None for line in head) * 2 > len(lines)
+        if found.duration and (found.status or found.path or mostly_json or "REPORT RequestId" in "".join(lines)):
+            return found
+        if found.status and not (inferred_mapping and (inferred_mapping.duration or _covers(inferred_mapping, lines))):
+            return found
+    return None
+
+
+def _covers(mapping: Mapping, lines: list[str]) -> bool:
+    return bool(mapping.status) and fitted(mapping.pattern or "", tuple(lines))[1] > 0.95
+
+
+def _is_header(lines: list[str]) -> bool:
+    """Whether the file is a table that starts with column names."""
+    delimiter = delimiter_of(lines)
+    return not has_time(lines[0]) and "{" not in lines[0] and has_header(lines, delimiter) and (
+        delimiter != " " and delimiter in lines[0] and any(map(is_clock, lines[0].split(delimiter))))
 
 
 def numbers(texts: list[str]) -> bool:
@@ -96,10 +152,9 @@ def numbers(texts: list[str]) -> bool:
 def _lines(lines: list[str]) -> Mapping | None:
     """Of lines with a pattern: a known one, the combined format, or one that is found by looking."""
     some = lines[:_LINES]
-    for key, known in KNOWN.items():
-        for pattern in known.patterns:
-            if _may_fit(pattern, known, some) and (found := _fitting(key, known, pattern, lines)):
-                return found
+    for key in KNOWN:
+        if found := _known_lines(key, lines):
+            return found
     plain_rows = first_rows(combined := Combined(some), some)
     if len(plain_rows) * 2 > len(some) and "extra 1" not in combined.columns:
         return Mapping(format="combined", header=False, time="time", path="request", status="status", client="client")
@@ -107,6 +162,17 @@ def _lines(lines: list[str]) -> Mapping | None:
     if found_roles and fitted(found_roles["pattern"], tuple(lines))[1] > 0.5:
         return Mapping.model_validate({"header": False, **found_roles})
     return None
+
+
+def _known_lines(key: str, lines: list[str]) -> Mapping | None:
+    """The Mapping of a known line format: its first pattern that fits, or a longer version of that one which fits as many lines."""
+    known, best, best_share = KNOWN[key], None, 0.0
+    for pattern in known.patterns:
+        shorter = best.pattern or known.patterns[0] if best else ""
+        if pattern.startswith(shorter) and _may_fit(pattern, known, lines[:_LINES]) and (found := _fitting(key, known, pattern, lines)):
+            share = fitted(pattern, tuple(lines), known.others)[1]
+            best, best_share = (found, share) if share >= best_share else (best, best_share)
+    return best
 
 
 def _may_fit(pattern: str, known: Known, lines: list[str]) -> bool:
@@ -118,11 +184,11 @@ def _may_fit(pattern: str, known: Known, lines: list[str]) -> bool:
 
 def _fitting(key: str, known: Known, pattern: str, lines: list[str]) -> Mapping | None:
     """The Mapping of a known pattern, if its times are times and its durations numbers."""
-    settled = dict(known.mapping) or roles(pattern)
+    settled: dict[str, Any] = known_fields(known, pattern) or roles(pattern)
     cutter, share = fitted(pattern, tuple(lines), known.others)
     cells = dict(zip(cutter.columns, zip(*first_rows(cutter, lines), strict=True), strict=True)) if share > 0.5 else {}
     times, lengths = list(cells.get(settled["time"], ())), list(cells.get(settled["duration"].split(" ")[0], ()))
-    if not times or usual_unit(times) != settled.get("time_unit", "iso") or not _lengths_of_time(lengths):
+    if not times or usual_unit(times) != settled.get("time_unit", "iso") or not are_durations(lengths):
         return None
     own = {"pattern": pattern} if pattern != known.patterns[0] else {}
     return Mapping.model_validate({"format": key, "header": False, **settled, **own})
@@ -131,7 +197,13 @@ def _fitting(key: str, known: Known, pattern: str, lines: list[str]) -> Mapping 
 def _table(head: list[str], lines: list[str]) -> Mapping:
     delimiter = delimiter_of(lines)
     header = has_header(lines, delimiter)
-    return _named("csv", table(head, delimiter, header), head, "table", {"header": header, "delimiter": delimiter})
+    try:
+        return _named("csv", table(head, delimiter, header), head, "table", {"header": header, "delimiter": delimiter})
+    except Mistake as error:
+        if error.field == "mapping.pattern" and sum(map(has_time, lines)) * 2 > len(lines):
+            raise Mistake("mapping.pattern", N_(
+                "The lines have timestamps, but their format is unknown and no requests were found in them.")) from None
+        raise
 
 
 def _named(generic: str, cutter: Cutter, head: list[str], kind: str, settled: dict[str, Any]) -> Mapping:
@@ -155,7 +227,8 @@ def _named(generic: str, cutter: Cutter, head: list[str], kind: str, settled: di
         if "time" not in present:
             raise _timeless()
         return Mapping.model_validate({"format": "w3c", **present})
-    return Mapping.model_validate({"format": generic, **settled, **_unnamed(cutter, head, kind == "objects")})
+    return Mapping.model_validate({"format": generic, **settled, **_unnamed(with_message(cutter, head) if kind != "records" else cutter,
+                                                                            head, kind != "table")})
 
 
 def _present(mapping: Names[str, Any], names: dict[str, str]) -> dict[str, Any]:
@@ -179,20 +252,56 @@ def _timeless() -> Mistake:
 
 def _by_name(cells: dict[str, list[str]], logged: bool) -> dict[str, Any]:
     """Roles of columns that nobody knows. logged: as the lines of a program's log, which are written at the end."""
-    time = _time(cells)
+    given, settings = dialect_of(list(cells))
+    status = given.get("status") or _column(cells, "status", ())
+    completed = _completed(cells, status) if logged else cells
+    time = given.get("time") or _time(completed) or _time(cells)
     if time is None:
         raise _timeless()
-    found: dict[str, Any] = {"time": time}
-    for role, words in ROLES.items():
-        fits = _FITS.get(role, _lengths_of_time)
-        column = next((name for word in words for name, texts in cells.items()
-                       if name != time and name not in found.values() and re.search(word, plain(name)) and fits(texts)), None)
-        if column:
-            found[role] = column
-    if not {"duration", "upstream", "demand"} & set(found):  # in another language, the unit tells
-        column = next((name for name, texts in cells.items() if name not in found.values() and unit_of(name) and _lengths_of_time(texts)), None)
-        found |= {"duration": column} if column else {}
-    return found | _lengths(found, cells, logged)
+    found: dict[str, Any] = {"time": time} | given
+    for role in ROLES:
+        if role in ("upstream", "duration"):
+            column = found.get(role) or duration_column(completed, role, [*found.values(), status])
+        else:
+            column = found.get(role) or _column(completed, role, found.values()) or _column(cells, role, found.values())
+        found |= {role: column} if column else {}
+    if "duration" in found and "duration" not in given and not re.search(ROLES["duration"][0], plain(found["duration"])) and (
+            "demand" in found or not logged and "upstream" in found):
+        del found["duration"]  # only its unit suggested it
+    found = found | balancing_columns(completed, found.values(), "upstream" in found) | given
+    found |= _lengths(found, completed, logged)
+    return found | _measured(found, completed, cells) | settings
+
+
+def _column(cells: dict[str, list[str]], role: str, taken: Collection[object]) -> str | None:
+    """The first column whose name and values suit a role. Those about an upstream server or a referrer come last."""
+    words = [word for word in ROLES[role] if not (role == "path" and re.match(word, "name") and is_application_log(cells))]
+    names = [name for word in words for name, texts in cells.items() if name not in taken and re.search(word, plain(name))
+             and not is_setting(name) and _FITS.get(role, are_durations)(texts)]
+    return min(names, key=lambda name: bool(re.search(_SECONDARY, plain(name))), default=None)
+
+
+def _completed(cells: dict[str, list[str]], status: str | None) -> dict[str, list[str]]:
+    """The rows that have a status, unless only errors have one; otherwise those that have a duration."""
+    marker = status if status and any(text.startswith(("2", "3")) for text in cells[status]) else duration_column(cells, "duration", ())
+    if marker is None:
+        return cells
+    return {name: [text for text, mark in zip(texts, cells[marker], strict=True) if mark.strip()] for name, texts in cells.items()}
+
+
+def _measured(found: dict[str, Any], cells: dict[str, list[str]], all_rows: dict[str, list[str]]) -> dict[str, Any]:
+    """What the values show: the unit of the durations, and that the timestamps are starts although the lines are written at the end."""
+    if found.get("duration") not in cells or found["time"] not in cells:
+        return {}
+    named = unit_of(found["duration"])
+    seconds = None if named else measured_unit(all_rows, found["duration"], found["time"])
+    settled: dict[str, Any] = {"duration_factor": seconds} if seconds else {}
+    times, values = parsed_times(cells[found["time"]]), bare_numbers(cells[found["duration"]])
+    valid = (times != BAD) & (values >= 0)
+    if found.get("time_is") == "end" and valid.any() and out_of_order(times[valid], values[valid], 0.0) >= 3:
+        units = [seconds] if seconds else [UNIT_SECONDS[named]] if named else UNIT_SECONDS.values()
+        settled |= {"time_is": "start"} if any(not out_of_order(times[valid], values[valid], unit) for unit in units) else {}
+    return settled
 
 
 def _lengths(found: dict[str, Any], cells: dict[str, list[str]], logged: bool) -> dict[str, Any]:
@@ -200,6 +309,8 @@ def _lengths(found: dict[str, Any], cells: dict[str, list[str]], logged: bool) -
     settled: dict[str, Any] = {}
     if "demand" in found:
         settled["demand_factor"] = factor(found["demand"])
+    if (between := _interval(found["time"], cells)) and ("duration" not in found or is_phase(found["duration"])):
+        return settled | between
     if "upstream" in found and "duration" not in found:
         settled["duration"] = found["upstream"]
     if "duration" not in found | settled:
@@ -209,6 +320,17 @@ def _lengths(found: dict[str, Any], cells: dict[str, list[str]], logged: bool) -
     if is_end(found["time"]) or (logged and not is_start(found["time"])):
         settled["time_is"] = "end"
     return settled
+
+
+def _interval(time: str, cells: dict[str, list[str]]) -> dict[str, Any]:
+    """The duration as the difference between `time` and its counterpart, if both are start and end timestamps finer than a second."""
+    is_other = is_start if is_end(time) else is_end
+    for name in cells if time in cells else ():
+        if name != time and is_other(name) and is_clock(name) and usual_unit(cells[name]) == usual_unit(cells[time]) is not None:
+            times = parsed_times(cells[name])
+            if tick_of(times[times != BAD]) < S:
+                return {"duration": f"{time} - {name}", "time_is": "end"} if is_end(time) else {"duration": f"{name} - {time}"}
+    return {}
 
 
 def factor(column: str) -> float:
@@ -225,8 +347,10 @@ def _time(cells: dict[str, list[str]]) -> str | None:
             return 0.0
         return 1.0 + 2.0 * (unit == "iso") + 1.5 * named + 0.2 * is_start(name) + 0.5 * risen - 0.5 * is_length(name)
 
-    best = max(cells, key=score, default=None)
-    if best is None or score(best) <= 0:
+    scores = {name: points for name in cells if (points := score(name)) > 0}
+    penalties = time_penalties(cells, list(scores))
+    best = max(scores, key=lambda name: scores[name] - penalties[name], default=None)
+    if best is None:
         return None
     if all(_CLOCK.match(text.strip()) for text in cells[best]):
         day = next((name for name, texts in cells.items() if all(_DAY.fullmatch(text.strip()) for text in texts)), None)
@@ -248,17 +372,11 @@ def _rises(texts: list[str]) -> bool:
     return len(set(values)) > 1 and sum(first <= second for first, second in pairwise(values)) >= 0.8 * (len(values) - 1)
 
 
-def _lengths_of_time(texts: list[str]) -> bool:
-    """Whether most of `texts` are numbers, with a unit, a decimal comma or an exponent if need be."""
-    there = [value for value in _LENGTHS.column(texts) if value != UNKNOWN]
-    return sum(value != BAD for value in there) * 2 > len(there)
-
-
+_SECONDARY = r"(^|_)(upstream|backend|origin|target|cache|referr?er|source|file)(_|$)"
 _CLOCK = re.compile(r"\d\d?:\d\d")
 _DAY = re.compile(r"\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/. ](\d\d?|[A-Z][a-z][a-z])[-/. ]\d{2,4}|\d{8}")
-_LENGTHS = lengths(Decimal(1), ",")
 _FITS: dict[str, Callable[[list[str]], bool]] = {
-    "status": are_status_codes, "method": lambda texts: sum(text.isalpha() for text in texts) * 2 > len(texts),
+    "status": are_status_codes, "method": lambda texts: sum(text.isalpha() for text in texts) * 2 > sum(map(bool, texts)),
     "path": lambda texts: any(text.strip() for text in texts) and not numbers(texts),
     "query": lambda _texts: True, "key": lambda _texts: True,
 }

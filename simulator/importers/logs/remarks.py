@@ -5,12 +5,15 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from simulator.engine.clock import MS, S
+from simulator.engine.clock import MAX_NS, MS, S
 from simulator.engine.words import N_
+from simulator.importers.logs.choice import is_phase
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.unit_evidence import CERTAIN, unit_weights
+from simulator.importers.logs.vocabulary import UNIT_SECONDS
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.recordings.columns import Column, Columns
+from simulator.scenarios.recordings.columns import Column, Columns, slices
 
 if TYPE_CHECKING:
     from simulator.importers.logs.roles import Roles
@@ -18,6 +21,7 @@ if TYPE_CHECKING:
 _UNITS = {"s": N_("seconds"), "ms": N_("milliseconds"), "us": N_("microseconds"), "ns": N_("nanoseconds")}
 _TICKS = {60 * S: N_("whole minutes"), S: N_("whole seconds"), 100 * MS: N_("tenths of a second"), 10 * MS: N_("hundredths of a second")}
 _FEW = 20
+_SAMPLE = 100_000
 
 
 def no_requests(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistake:
@@ -27,6 +31,34 @@ def no_requests(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistak
     line, reason = refused[0]
     sentence = N_("No rows could be parsed (total: {count:,}). Line {line}: {reason}.")
     return Mistake("file", Phrase(sentence, count=count or len(refused), line=line, reason=reason))
+
+
+def none_selected(count: int) -> Mistake:
+    """The error for conditions that none of `count` requests meets."""
+    return Mistake("mapping.only", Phrase(N_("None of the {count:,} requests meets the conditions in mapping.only."), count=count))
+
+
+def settle_unit(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
+    """Replace the duration unit that was guessed from the first rows by the one that the log supports. Raises Mistake if none is clear."""
+    if not roles.length_guess or "duration" not in columns:
+        return
+    guessed = UNIT_SECONDS[roles.length_guess]
+    timed = columns["duration"][:_SAMPLE] >= 0
+    values = np.round(columns["duration"][:_SAMPLE][timed] / (guessed * S), 9)
+    if len(values) < _FEW or not values.any():
+        return
+    weights = unit_weights(columns["time"][:_SAMPLE][timed], values, roles.notation, mapping.time_is == "start")
+    unit, other = sorted(weights, key=weights.__getitem__, reverse=True)[:2]
+    if weights[unit] < CERTAIN:
+        sentence = N_("The unit of {column} is ambiguous: the mean request duration is {mean} if the values are {unit}, and {other_mean} "
+                      "if they are {other}. Which is correct?")
+        raise Mistake("mapping.duration_factor", Phrase(
+            sentence, column=mapping.duration, unit=Phrase(_UNITS[unit]), mean=length(values.mean() * UNIT_SECONDS[unit] * S),
+            other=Phrase(_UNITS[other]), other_mean=length(values.mean() * UNIT_SECONDS[other] * S)))
+    for name in ("duration", "upstream", "queued") if unit != roles.length_guess else ():
+        for part in slices(columns[name]) if name in columns else ():
+            part[part > 0] = np.rint(np.minimum(part[part > 0] * (UNIT_SECONDS[unit] / guessed), MAX_NS))
+    roles.length_guess = unit
 
 
 def check(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
@@ -44,7 +76,8 @@ def remarks(columns: Columns, refused: int, mapping: Mapping, roles: "Roles") ->
     """Warnings about the parsed rows, which must still be in file order. `refused` is the number of rejected rows."""
     known, times = KNOWN.get(mapping.format), columns["time"]
     found = [_refused(len(times), refused), Phrase(known.note) if known and known.note else None,
-             _time_guess(times, mapping, roles.time_guess), _length_guess(columns.get("duration"), mapping, roles.length_guess)]
+             _time_guess(times, mapping, roles.time_guess), _length_guess(columns.get("duration"), mapping, roles.length_guess),
+             *_left_out(roles.selection.skipped, roles.selection.excluded), roles.doubt, _durations(columns.get("duration"), mapping)]
     if "duration" not in columns:
         found.append(_disorder(times))
     return [remark for remark in found if remark]
@@ -79,10 +112,27 @@ def _time_guess(times: Column, mapping: Mapping, unit: str) -> Phrase | None:
 
 
 def _length_guess(duration: Column | None, mapping: Mapping, unit: str) -> Phrase | None:
-    if not unit or duration is None or not np.any(duration >= 0):
+    if not unit or (mapping.duration, unit) == ("%D", "us") or duration is None or not np.any(duration >= 0):
         return None
     return Phrase(N_("The unit of {column} was guessed. If the values are {unit}, the mean request duration is {mean}."),
                   column=mapping.duration, unit=Phrase(_UNITS[unit]), mean=length(float(duration[duration >= 0].mean())))
+
+
+def _left_out(skipped: int, excluded: int) -> list[Phrase]:
+    sentences = (N_("Lines that were left out because they are not separate requests: {count:,}."),
+                 N_("Requests that were left out by mapping.only, such as outgoing calls: {count:,}."))
+    return [Phrase(sentence, count=count) for sentence, count in zip(sentences, (skipped, excluded), strict=True) if count]
+
+
+def _durations(duration: Column | None, mapping: Mapping) -> Phrase | None:
+    if duration is None:
+        return None
+    if len(duration) >= _FEW and duration.min() == duration.max() >= 0:
+        return Phrase(N_("{column} has the same value in every row. Check that it is the request duration."), column=mapping.duration)
+    if mapping.format != "aws_nlb" and " + " not in (mapping.duration or "") and is_phase(mapping.duration or ""):
+        return Phrase(N_("{column} may cover only a part of each request. Check that it is the request duration."), column=mapping.duration)
+    count = int(np.count_nonzero(duration < 0))
+    return Phrase(N_("Requests without a duration: {count:,}."), count=count) if count else None
 
 
 def _disorder(times: Column) -> Phrase | None:

@@ -1,26 +1,30 @@
 """Parses the cells of each row according to the role that a Mapping assigns to their column."""
 
-import re
 from collections.abc import Sequence
 from decimal import Decimal
 
 import numpy as np
 
+from simulator.engine.clock import MAX_NS
 from simulator.engine.words import N_
+from simulator.importers.logs.backends import Backends
+from simulator.importers.logs.duplicates import counting_doubt
 from simulator.importers.logs.endpoints import Endpoints, keys
-from simulator.importers.logs.formats import Cutter, Rows
+from simulator.importers.logs.formats import Cutter
 from simulator.importers.logs.hashes import hashes, source_role
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import column_indices, first_rows
 from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.selection import Selection
 from simulator.importers.logs.servers import Servers, are_addresses, attempts_after_retries
+from simulator.importers.logs.unit_evidence import notation, upstream_scale
 from simulator.importers.logs.units import length_seconds, time_unit
 from simulator.importers.logs.values import BAD, CachedParser, Column, Times, codes, decimal_mark, demands, lengths
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.recordings.requests import UNKNOWN
 
 Cells = list[Sequence[str]]
-_ROLES = ("time", "duration", "upstream", "demand", "status", "method", "path", "query", "key", "server", "retries", "queued")
+_ROLES = ("time", "duration", "upstream", "demand", "status", "method", "path", "query", "key", "server", "retries", "queued", "backend")
 
 
 class Roles:
@@ -28,20 +32,25 @@ class Roles:
 
     indices: the columns to extract.
     time_guess, length_guess: the guessed units of timestamps and durations, or "" if they are known.
+    notation: how the durations are written (see unit_evidence).
+    doubt: a warning if rows may not be separate requests, or None.
     """
 
     def __init__(self, mapping: Mapping, parser: Cutter, head: list[str]):
         self.indices: list[int] = []
         self.endpoints = Endpoints()
         self._mapping, self._names = mapping, parser.columns
+        self.backends = Backends()
         known = KNOWN.get(mapping.format)
-        self._only = [(self._index(at), re.compile(fits)) for name, fits in (known.only if known else {}).items()
-                      for at in column_indices(name, parser.columns)]
         self._at = {role: self._resolved(role) for role in _ROLES if getattr(mapping, role)}
         if mapping.hash:
             self._at[source_role(mapping.hash)] = self._resolved(source_role(mapping.hash))
-        rows = first_rows(parser, head)
-        self._first: Cells = [[row[at] for row in rows] for at in self.indices]
+        if known and known.started in parser.columns and mapping.time_is == "end" and "duration" in self._at:
+            self._at["started"] = [self._index(parser.columns.index(known.started))]
+        whole = list(zip(*first_rows(parser, head), strict=True))
+        self.selection = Selection(mapping, parser.columns, whole, self._index)
+        self.doubt = counting_doubt(mapping, parser.columns, whole)
+        self._first: Cells = self.selection.sample([whole[at] if whole else [] for at in self.indices])
         self._read_by(mapping)
 
     def _read_by(self, mapping: Mapping) -> None:
@@ -49,10 +58,7 @@ class Roles:
         unit, guess = time_unit(mapping, times)
         self.time_guess = unit if guess else ""
         self.times = Times(unit, decimal_mark(times, mapping.delimiter))
-        texts = [text for role in ("duration", "upstream") if role in self._at and not self._differs(role)
-                 for index in self._at[role] for text in self._first[index]]
-        seconds, self.length_guess = length_seconds(mapping, texts) if texts else (1.0, "")
-        self._lengths = lengths(Decimal(str(seconds)) * 1_000_000_000, decimal_mark(texts, mapping.delimiter))
+        self._read_durations_by(mapping)
         work = self._first[self._at["demand"][0]] if "demand" in self._at else []
         self._demands = demands(mapping.factor_ns(), decimal_mark(work, mapping.delimiter))
         self._codes: CachedParser = codes()
@@ -60,11 +66,19 @@ class Roles:
         self.servers = Servers(are_addresses(servers) or mapping.server == "$upstream_addr")
         self._attempts = attempts_after_retries()
 
-    def requests_only(self, rows: Rows) -> Rows:
-        """Drop the rows that are not requests in this format."""
-        for index, fits in self._only:
-            rows = rows.only([fits.match(text) is not None for text in rows.columns[index]])
-        return rows
+    def _read_durations_by(self, mapping: Mapping) -> None:
+        texts = {role: [text for index in self._at[role] for text in self._first[index]]
+                 for role in ("duration", "upstream") if role in self._at and not self._differs(role)}
+        main = next(iter(texts.values()), [])
+        seconds, self.length_guess = length_seconds(mapping, main) if main else (1.0, "")
+        self.notation = notation(main, mapping.duration or "", mapping.format == "apache")
+        factor = Decimal(str(seconds)) * 1_000_000_000
+        mark = decimal_mark([text for column in texts.values() for text in column], mapping.delimiter)
+        self._lengths = dict.fromkeys(("duration", "upstream", "queued"), lengths(factor, mark))
+        if "upstream" in texts and "duration" in self._at and mapping.format in ("csv", "jsonl", "nginx_json", "ltsv", "text"):
+            scale = upstream_scale(self._length("duration", self._first), self._length("upstream", self._first))
+            self._lengths["upstream"] = lengths(factor * Decimal(str(scale)), mark)
+            self.length_guess *= "duration" in texts
 
     def read(self, cells: Cells) -> dict[str, Column]:
         """An integer column for each role. BAD marks an invalid value and UNKNOWN a missing one."""
@@ -74,6 +88,10 @@ class Roles:
                 found[role] = self._length(role, cells)
         if "upstream" in found:
             found["upstream"][found["upstream"] == BAD] = UNKNOWN
+        if "started" in self._at:
+            self._fill_in_failures(found, cells)
+        if "backend" in self._at:
+            self.backends.count(self._joined("backend", cells))
         if "demand" in self._at:
             found["demand"] = self._demands.column(cells[self._at["demand"][0]])
         if "status" in self._at:
@@ -83,6 +101,17 @@ class Roles:
         if "key" in self._at:
             found["key"] = keys(cells[self._at["key"][0]])
         return found | self._balancing(cells)
+
+    def _fill_in_failures(self, found: dict[str, Column], cells: Cells) -> None:
+        """Derive the durations that an AWS load balancer logs as -1 after a timeout or a lost connection."""
+        failed = np.flatnonzero((found.get("upstream", found["duration"]) == UNKNOWN) & (found["time"] != BAD))
+        start = self.times.column([cells[self._at["started"][0]][at] for at in failed.tolist()])
+        valid = (start != BAD) & (start <= found["time"][failed]) & (start > found["time"][failed] - MAX_NS)
+        failed, start = failed[valid], start[valid]
+        found["duration"][failed] = found["time"][failed] - start
+        if "upstream" in found and "server" in self._at:
+            sent = [at for at in failed if cells[self._at["server"][0]][at] != "-"]
+            found["upstream"][sent] = found["duration"][sent]
 
     def _balancing(self, cells: Cells) -> dict[str, Column]:
         """The columns that describe what the proxy did with each request."""
@@ -95,8 +124,16 @@ class Roles:
         if "queued" in self._at:
             found["queued"] = np.maximum(self._length("queued", cells), UNKNOWN)
         if name := self._mapping.hash:
-            found["hashed"] = hashes(name, self._requests(cells) if source_role(name) == "path" else cells[self._at["client"][0]])
+            found["hashed"] = hashes(name, self._uris(cells) if source_role(name) == "path" else cells[self._at["client"][0]])
         return found
+
+    def _uris(self, cells: Cells) -> Sequence[str]:
+        """The request line or URI of each row, with the query if only its own column has it."""
+        paths = cells[self._at["path"][0]]
+        if "query" not in self._at:
+            return paths
+        return [path if "?" in path or query in ("", "-") else f"{path}?{query.removeprefix('?')}"
+                for path, query in zip(paths, cells[self._at["query"][0]], strict=True)]
 
     def reason(self, cells: Cells, at: int) -> Phrase:
         """The reason why row `at` of `cells` was rejected."""
@@ -119,9 +156,9 @@ class Roles:
         if self._differs(role):
             end, start = (self.times.column(cells[index]) for index in indices)
             return np.where((end == BAD) | (start == BAD) | (end < start), BAD, end - start)
-        total = self._lengths.column(cells[indices[0]])
+        total = self._lengths[role].column(cells[indices[0]])
         for index in indices[1:]:
-            part = self._lengths.column(cells[index])
+            part = self._lengths[role].column(cells[index])
             total = np.where((total == BAD) | (part == BAD), BAD, np.where(part == UNKNOWN, total, np.maximum(total, 0) + part))
         return total
 

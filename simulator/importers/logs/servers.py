@@ -14,7 +14,7 @@ MAX_SERVERS = 10_000
 
 _MAX_ATTEMPTS = 127
 _ADDRESS = re.compile(r"(?:[a-z0-9]+://)?(?:[\w.-]+|\[[\w:.%]+\]):\d{1,5}/?|(?:[a-z0-9]+://)?\d{1,3}(?:\.\d{1,3}){3}/?|unix:.+")
-_NO_SERVER = re.compile(r"|-|null|none|n/a|nan|(?:.*/)?<[^<>]*>", re.I)  # HAProxy writes <NOSRV>, <STATS> or <CACHE>
+_NO_SERVER = re.compile(r"|-|\[\]|null|none|n/a|nan|(?:.*/)?<[^<>]*>", re.I)  # HAProxy writes <NOSRV>, <STATS> or <CACHE>
 _SEPARATOR = re.compile(r",\s*| : ")  # NGINX: a comma between attempts, a colon after an internal redirect
 
 
@@ -71,6 +71,9 @@ def attempts_after_retries() -> CachedParser:
 
 
 def _names(text: str) -> list[str]:
+    if text.startswith("[{"):  # Kong's list of attempts
+        tries = [dict(re.findall(r"'(ip|port)': '([^']*)'", attempt)) for attempt in text[:4000].split("}, {")]
+        return [f"{attempt['ip']}:{attempt.get('port', 80)}" if "ip" in attempt else "-" for attempt in tries]
     return [name.strip(" \"'") for name in _SEPARATOR.split(text[:4000].removeprefix("['").removesuffix("']"))]
 
 

@@ -1,5 +1,6 @@
 """Determines the unit of plain numbers: from the column name, or else by guessing from their magnitude."""
 
+import re
 from collections.abc import Sequence
 
 from simulator.engine.words import N_
@@ -16,8 +17,9 @@ _MS_GAP = 50  # integers with at least this mean gap are milliseconds, not secon
 
 
 def are_status_codes(texts: Sequence[str]) -> bool:
-    """Whether most of `texts` are HTTP status codes."""
-    return sum(text.strip() in _CODES for text in texts) * 2 > len(texts)
+    """Whether most of the non-empty `texts` are HTTP status codes. A spreadsheet or pandas may have written 200 as 200.0."""
+    present = [re.sub(r"(?<=\d)[.,]0{1,2}$", "", text.strip()) for text in texts if text.strip()]
+    return sum(text in _CODES for text in present) * 2 > len(present)
 
 
 def time_unit(mapping: Mapping, texts: Sequence[str]) -> tuple[str, bool]:
@@ -47,12 +49,13 @@ def length_seconds(mapping: Mapping, texts: Sequence[str]) -> tuple[float, str]:
     """The seconds per unit of the duration columns, and the unit's name if it is a guess. `texts` are their first values."""
     if mapping.duration_factor is not None:
         return mapping.duration_factor, ""
-    if are_status_codes([text for text in texts if text.strip()]):
+    if are_status_codes([text for text in texts if text.strip()]) and not any("." in text for text in texts):
         raise Mistake("mapping.duration", Phrase(
             N_('mapping.duration must be a duration column, but {column} contains "{text}".'), column=mapping.duration, text=texts[0][:40]))
     if named := unit_of(mapping.duration or mapping.upstream or ""):
         return UNIT_SECONDS[named], ""
-    unit = likely_unit(texts, mapping.format == "apache")
-    if unit == "s" and plain(mapping.duration or "") in ("request_time", "upstream_response_time"):
+    unit = "us" if mapping.duration == "%D" else likely_unit(texts, mapping.format == "apache")
+    in_seconds = unit == "s" or all(re.match(r"\d+\.\d{3}(?!\d)", text) for text in texts if text.strip("- "))
+    if in_seconds and plain(mapping.duration or "") in ("request_time", "upstream_response_time", "reqtime", "apptime"):
         return 1.0, ""  # NGINX's variable names, always in seconds
     return UNIT_SECONDS[unit], "" if all(text[-1:] in ("s", "m", "h") for text in texts if text.strip("- ")) else unit

@@ -12,20 +12,26 @@ _UNITS = (
     ("ms", r"ms|millis?|msecs?|milliseconds?|毫秒"), ("s", r"s|secs?|seconds?|秒"))
 
 _CLOCK = r"time|date|stamp|arriv|start|begin|^ts$|^t$|^at$|时间|日期"
-_LENGTH = (r"duration|elapsed|latency|took|taken|(request|response|resp|req|processing|run|exec\w*|total|connect)_time|^rt$|^cost$"
+_LENGTH = (r"duration|elapsed|latency|took|taken|(request|response|resp|req|processing|run|exec\w*|total|connect)_time(?!stamp)|^rt$|^cost$"
+           r"|^(reqtime|resptime|ptime|process_time|dur)(_|$)|^time_spent"
            r"|耗时|时长|响应时间")
 _AMOUNT = r"size|bytes|tokens|count|length|大小|数量"
 
 FUNCTION = r"^(hash_?)?func(tion)?(_?(name|id|hash|key))?$|^函数"
 """Columns that identify the invoked function."""
 
+REQUEST_ID = (r"(^|_)(req|request)_?id$", r"(^|_)(correlation|trace|transaction)_?id$")
+"""Columns that identify a request, and columns that identify all requests of one operation."""
+
+_APPLICATION = {"level", "log_level", "levelname", "lvl", "severity", "logger", "msg", "message", "event", "m", "mt", "message_template"}
+
 ROLES: dict[str, tuple[str, ...]] = {
-    "upstream": (r"(upstream|backend|origin|target)\w*(time|duration|latency)", r"^urt$"),
+    "upstream": (r"(upstream|backend|origin(?!al)|target)\w*(time(?!stamp)|duration|latency)", r"^(urt|apptime)$"),
     "duration": (_LENGTH,),
     "demand": (r"service_time|cpu_time|^(work|demand)$", r"(generated|output|completion|response)_?tokens?|output_length", r"tokens"),
     "status": (r"(^|_)(http_)?status(_code)?$", r"^(response_|resp_|http_|return_)?code$", r"^sc_status$", r"状态码?"),
     "method": (r"(^|_)(method|verb)$", r"方法"),
-    "path": (r"^request$", r"(^|_)(path|uri|url|endpoint|route|resource|uri_stem)$", r"^(label|operation|name)$", r"路径|接口|地址"),
+    "path": (r"^req(uest)?$", r"(^|_)(path|uri|url|endpoint|route|resource|uri_stem)$", r"^(label|operation|name)$", r"路径|接口|地址"),
     "query": (r"(^|_)(query|query_string|args|uri_query)$",),
     "key": (r"^(cache_)?key$", r"^obj(ect)?_id$", FUNCTION),
 }
@@ -41,6 +47,11 @@ def plain(name: str) -> str:
 def normalized(name: str) -> str:
     """`name` without case and separators, so that timeStamp, TIMESTAMP and "Time Stamp" are equal."""
     return re.sub(r"[\W_]+", "", name).lower()
+
+
+def is_application_log(columns: Iterable[str]) -> bool:
+    """Whether the columns are those of a logging library, whose lines can be about anything."""
+    return not _APPLICATION.isdisjoint(map(plain, columns))
 
 
 def is_clock(name: str) -> bool:

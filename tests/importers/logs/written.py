@@ -207,6 +207,12 @@ KINDS: dict[str, Written] = {
     "Apache with %I %O": Written("nginx", lambda request: f"{combined(request.start, request)} 420 {812 + request.took}", 1000, None),
     "HAProxy": Written("haproxy", haproxy),
     "HAProxy behind syslog": Written("haproxy", lambda request: f"Dec 14 09:30:02 lb1 haproxy[7]: {haproxy(request)}"),
+    "HAProxy TCP": Written("haproxy_tcp", lambda request: (
+        f"10.0.1.99:2817 [{at(request.start, '%d/%b/%Y:%H:%M:%S.{ms}')}] db db/db1 0/1/{request.took} 512 -- 2/1/0/0/0 0/0")),
+    "LTSV": Written("ltsv", lambda request: (
+        f"time:{clf(request.end)}\tmethod:{request.method}\turi:{request.path}\tstatus:{request.status}\treqtime:{s(request.took)}"), 1000),
+    "Serilog": Written("text", lambda request: (
+        f"[{iso(request.end)} INF] HTTP {request.method} {request.path} responded {request.status} in {request.took}.0312 ms")),
     "Envoy": Written("envoy", envoy),
     "Istio": Written("envoy", lambda request: envoy(request, 'via_upstream - "-" ') + " outbound|80||a.b 10.0.0.1:2 - default"),
     "Istio, kubectl logs --timestamps": Written("envoy", lambda request: f"2026-12-14T09:31:13.682034460Z {envoy(request)}"),

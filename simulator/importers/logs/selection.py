@@ -1,0 +1,159 @@
+"""Selects the rows of a log that are requests, so that each request counts once, and counts the rest."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from simulator.importers.logs import jmeter
+from simulator.importers.logs.conditions import parse_condition
+from simulator.importers.logs.formats import Rows
+from simulator.importers.logs.known import KNOWN
+from simulator.importers.logs.layout import column_indices
+from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.messages import CONTEXT
+from simulator.importers.logs.vocabulary import REQUEST_ID, is_application_log, plain
+
+Cells = Sequence[Sequence[str]]
+
+MIXED_FORMATS = ("csv", "jsonl", "nginx_json", "ltsv", "text", "ecs", "elastic_apm", "traefik_json", "envoy_json")
+"""Formats whose rows may be something other than requests."""
+
+_STATUS = re.compile(r"\s*(?:[1-5]\d\d(?!\d)|0(?:\.0+)?$)")
+_COMMON = 0.25
+"""Rows without a duration are a kind of line, not occasional gaps, from this fraction on."""
+
+_MAX_PENDING = 200_000
+
+
+class Selection:
+    """Filters chunks of rows. `extract` turns the index of a file column into its index in those chunks.
+
+    skipped: the number of rows that are not requests, such as start lines and other messages.
+    excluded: the number of requests that fail a condition of the mapping.
+    """
+
+    def __init__(self, mapping: Mapping, columns: list[str], head: Cells, extract: Callable[[int], int]):
+        self.skipped = self.excluded = 0
+        self._columns, self._extract = columns, extract
+        known = KNOWN.get(mapping.format)
+        self._marks = [(at, re.compile(fits)) for name, fits in (known.only if known else {}).items() for at in self._extracted(name)]
+        conditions = [parse_condition(condition, columns) for condition in mapping.only or ()]
+        self._conditions = [(extract(at), test) for at, test in conditions]
+        self._labels = self._extracted("label") if mapping.format == "jmeter_csv" else []
+        self._threads = self._extracted("threadName") if self._labels else []
+        needs = requirements(mapping, columns, head)
+        self._needs = [[(extract(at), test) for at, test in alternatives] for alternatives in needs]
+        self._carried = [extract(at) for at in _carried(mapping, columns, head, needs)]
+        self._ids = [extract(at) for at in id_columns(columns)] if self._carried else []
+        self._pending: dict[tuple[str, ...], list[str]] = {}
+
+    def requests(self, chunks: Iterable[Rows]) -> Iterator[Rows]:
+        """The requests in each chunk."""
+        if self._labels:
+            chunks = jmeter.without_parents(chunks, self._labels[0], next(iter(self._threads), None))
+        for rows in chunks:
+            requests = self._requests(rows)
+            kept = requests
+            for at, test in self._conditions:
+                kept = kept.only(list(map(test, kept.columns[at])))
+            self.skipped += rows.skipped + len(rows.lines) - len(requests.lines)
+            self.excluded += len(requests.lines) - len(kept.lines)
+            yield kept
+
+    def sample(self, cells: list[Sequence[str]]) -> list[Sequence[str]]:
+        """The requests among the first rows, or all of those rows if they hold none. Nothing is counted."""
+        requests = self._requests(Rows(list(cells), range(len(cells[0]))))
+        self._pending.clear()
+        return requests.columns if requests.lines else cells
+
+    def _requests(self, rows: Rows) -> Rows:
+        for at, fits in self._marks:
+            rows = rows.only([fits.match(text) is not None for text in rows.columns[at]])
+        if all(any(all(map(test, set(rows.columns[at]))) for at, test in alternatives) for alternatives in self._needs):
+            return rows
+        kept = satisfied(self._needs, rows.columns, len(rows.lines))
+        if self._ids:
+            self._carry(rows, kept)
+        return rows.only(kept)
+
+    def _carry(self, rows: Rows, kept: list[bool]) -> None:
+        """Copy the path and other cells from the line at a request's start to the line at its end."""
+        if len(self._pending) > _MAX_PENDING:
+            self._pending.clear()
+        columns = [list(rows.columns[at]) for at in self._carried]
+        for row, key in enumerate(zip(*(rows.columns[at] for at in self._ids), strict=True)):
+            if kept[row]:
+                for column, text in zip(columns, self._pending.pop(key, ()), strict=False):
+                    column[row] = column[row] or text
+            elif columns[0][row] and any(key):
+                self._pending[key] = [column[row] for column in columns]
+        for at, column in zip(self._carried, columns, strict=True):
+            rows.columns[at] = column
+
+    def _extracted(self, name: str) -> list[int]:
+        return [self._extract(at) for at in column_indices(name, self._columns)]
+
+
+Need = list[tuple[int, Callable[[str], bool]]]
+"""Tests of columns, of which a request passes at least one."""
+
+
+def requirements(mapping: Mapping, columns: list[str], head: Cells) -> list[Need]:
+    """What distinguishes a request from other rows, judging by the first rows. `head` has all of the file's columns."""
+    if mapping.format not in MIXED_FORMATS or (mapping.demand and not mapping.duration):
+        return []
+    duration, status, path = (_need(name, columns, _is_present) for name in (mapping.duration, mapping.status, mapping.path))
+    count = len(head[0]) if head else 0
+
+    def rows_with(*needs: Need) -> int:
+        return sum(satisfied(needs, head, count))
+
+    application = is_application_log(columns)
+    if not application or mapping.duration == mapping.upstream is not None:
+        if duration and not status and rows_with(duration) < (1 - _COMMON) * count:
+            return [duration]
+        if duration and status and rows_with(duration + status) < (1 - _COMMON) * count:
+            return [duration + status]
+        return [duration + status + path] if (path and (duration or status)) or application else []
+    if status and any(text.strip()[:1] in ("2", "3") for text in head[status[0][0]]):
+        logged_twice = duration and rows_with(status, duration) < (1 - _COMMON) * rows_with(status)
+        return [status, duration] if logged_twice else [status, duration + _need(mapping.status, columns, _is_status)]
+    if duration:
+        return [duration, path] if path and rows_with(duration, path) else [duration]
+    return [path + status] if path else []
+
+
+def satisfied(needs: Iterable[Need], cells: Cells, count: int) -> list[bool]:
+    """Whether each of `count` rows meets all `needs`."""
+    kept = [True] * count
+    for alternatives in needs:
+        passed = map(any, zip(*(map(test, cells[at]) for at, test in alternatives), strict=True))
+        kept = [before and now for before, now in zip(kept, passed, strict=True)]
+    return kept
+
+
+def id_columns(columns: list[str]) -> list[int]:
+    """The columns that together identify the lines of one request; empty if there are none."""
+    names = [plain(name) for name in columns]
+    ids = [at for pattern in (*REQUEST_ID, rf"(^|_){CONTEXT}$", r"^thread(_name|_id)?$") for at, name in enumerate(names)
+           if re.search(pattern, name)]
+    return ids[:1] + [at for at, name in enumerate(names) if name in ("pid", "hostname")] if ids else []
+
+
+def _carried(mapping: Mapping, columns: list[str], head: Cells, needs: list[Need]) -> list[int]:
+    """The mapped columns that only the other lines of a request have."""
+    kept = satisfied(needs, head, len(head[0])) if needs and head else []
+    names = (mapping.path, mapping.method, mapping.query, mapping.time, mapping.client)
+    indices = dict.fromkeys(at for name in names if name for at in column_indices(name, columns))
+    return [at for at in indices if any(kept) and not any(text for text, request in zip(head[at], kept, strict=True) if request)]
+
+
+def _need(name: str | None, columns: list[str], test: Callable[[str], bool]) -> Need:
+    return [(at, test) for at in column_indices(name, columns)[:1]] if name else []
+
+
+def _is_present(text: str) -> bool:
+    return bool(text.strip())
+
+
+def _is_status(text: str) -> bool:
+    return _STATUS.match(text) is not None
