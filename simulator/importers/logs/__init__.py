@@ -5,18 +5,20 @@ from typing import BinaryIO
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.importers.logs.functions import functions_scenario, is_function_log
+from simulator.importers.logs.hashes import source_role
 from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.mapping import Mapping, parse_mapping
 from simulator.importers.logs.preview import Preview, columns_of, figures, first_rows
 from simulator.importers.logs.proposal import agreed
 from simulator.importers.logs.provenance import OF_LINES, formats, provenance
 from simulator.importers.logs.reading import Source, head_rows, read_source
-from simulator.scenarios.recordings.current import CurrentSetup
+from simulator.scenarios.recordings.current import MAX_WORKERS, CurrentSetup
 from simulator.scenarios.recordings.recording import Recording
 from simulator.importers.logs.replay import SERVERS_AT_MOST, readable, scenario
+from simulator.systems.load_balancer.strategies import strategies
 
-__all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview", "provenance", "read", "readable",
-           "replay", "scenario"]
+__all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview",
+           "provenance", "read", "readable", "replay", "scenario"]
 
 
 def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, limits: Limits | None = None,
@@ -24,12 +26,13 @@ def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None
     """Read `file` once through and show what it holds, as `mapping` says; what it leaves open is as it seems.
 
     servers: how many answer its requests today, if anybody knows: it tells their work from their waiting.
+    current: what else is known about today's setup.
     """
     limits = limits or Limits()
     source = Source(file, limits)
-    mapping = agreed(mapping, source.head)
+    mapping = _with_hash(agreed(mapping, source.head), current)
     names, rows = head_rows(mapping, source.head)
-    recording = read_source(source, _name(filename), mapping, limits, today(servers or (current and current.servers)))
+    recording = read_source(source, _name(filename), mapping, limits, today(servers), _checked(current))
     return Preview(mapping, columns_of(names, rows), first_rows(rows), recording)
 
 
@@ -38,7 +41,8 @@ def read(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, l
     """The Recording in `file`, called `filename`; servers as for `preview`. Mistake says what is wrong; status 413 where it is too large."""
     limits = limits or Limits()
     source = Source(file, limits)
-    return read_source(source, _name(filename), agreed(mapping, source.head), limits, today(servers or (current and current.servers)))
+    mapping = _with_hash(agreed(mapping, source.head), current)
+    return read_source(source, _name(filename), mapping, limits, today(servers), _checked(current))
 
 
 def replay(recording: Recording, servers: int | None = None) -> dict:
@@ -51,6 +55,23 @@ def today(servers: int | None) -> int | None:
     if servers is not None and not 1 <= servers <= SERVERS_AT_MOST:
         raise Mistake("servers", Phrase(N_("servers must be an integer between 1 and {most:,}."), most=SERVERS_AT_MOST))
     return servers
+
+
+def _checked(current: CurrentSetup | None) -> CurrentSetup | None:
+    if current is None:
+        return None
+    today(current.servers)
+    if current.workers is not None and not 1 <= current.workers <= MAX_WORKERS:
+        raise Mistake("workers", Phrase(N_("workers must be an integer between 1 and {most:,}."), most=MAX_WORKERS))
+    if current.strategy is not None and current.strategy not in strategies():
+        raise Mistake("strategy", Phrase(N_("strategy must be one of: {names}."), names=", ".join(sorted(strategies()))))
+    return current
+
+
+def _with_hash(mapping: Mapping, current: CurrentSetup | None) -> Mapping:
+    """`mapping` with the hash of the current setup, if the log has the column for it."""
+    name = current.hash if current and mapping.hash is None else None
+    return mapping.model_copy(update={"hash": name}) if name and getattr(mapping, source_role(name)) else mapping
 
 
 def _name(filename: str) -> str:

@@ -9,6 +9,7 @@ from numpy.typing import NDArray
 from simulator.engine.clock import MS, S
 from simulator.engine.words import N_
 from simulator.importers.former_names import former_arguments
+from simulator.importers.logs.hashes import Hash, source_role
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.mapping import Format
 from simulator.importers.logs.work import SOURCES
@@ -33,7 +34,8 @@ def provenance(recording: Recording, render: Callable[[str], object] = str) -> d
     """The provenance of `recording` as JSON. `render` converts each sentence. Values that the log lacks are null.
 
     Keys: format, format_title, mapping, time_is, tick_s, rows, refused, refused_rows (line, reason), span_s, mean_demand_s,
-    mean_duration_s (as logged), work_is, work (a sentence), warnings, calibration and endpoints.
+    mean_duration_s (as logged), work_is, work (a sentence), warnings, calibration, endpoints, setup (Fitted.document) and hashes (the
+    values of Mapping.hash that the columns allow).
     """
     reading = recording.reading
     details = {
@@ -49,6 +51,8 @@ def provenance(recording: Recording, render: Callable[[str], object] = str) -> d
         "work_is": recording.work_is or None, "work": render(Phrase(SOURCES[recording.work_is])) if recording.work_is else None,
         "warnings": [render(warning) for warning in recording.warnings],
         "calibration": recording.calibration and recording.calibration.document(render), "endpoints": endpoints(recording),
+        "setup": recording.fitted and recording.fitted.document(),
+        "hashes": [name for name in get_args(Hash) if reading and reading.mapping.get(source_role(name))],
     }
 
 

@@ -5,6 +5,8 @@ from simulator.importers.logs.layout import cutter, first_rows
 from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.log import read_requests
 from simulator.importers.logs.mapping import Mapping
+from simulator.scenarios.recordings.columns import Columns
+from simulator.scenarios.recordings.current import CurrentSetup
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.recordings.requests import Requests
 from simulator.importers.logs.source import Source
@@ -19,16 +21,29 @@ def head_rows(mapping: Mapping, head: list[str]) -> tuple[list[str], list[list[s
     return cutting.columns, first_rows(cutting, head)
 
 
-def read_source(source: Source, name: str, mapping: Mapping, limits: Limits, servers: int | None = None) -> Recording:
-    """The requests in `source` as `mapping` says; Mistake where not one row can be read. servers: see `recorded`."""
-    return recorded(read_requests(source, mapping, limits), name, servers)
+def read_source(source: Source, name: str, mapping: Mapping, limits: Limits, servers: int | None = None,
+                current: CurrentSetup | None = None) -> Recording:
+    """The requests in `source` as `mapping` says; Mistake where not one row can be read. servers, current: see `recorded`."""
+    return recorded(read_requests(source, mapping, limits), name, servers, current, in_place=True)
 
 
-def recorded(log: Requests, name: str, servers: int | None = None) -> Recording:
-    """The Recording of `log`. servers: how many answer its requests today, which tells their work from their waiting."""
-    work, reading = work_of(log, servers), log.reading
+def recorded(log: Requests, name: str, servers: int | None = None, current: CurrentSetup | None = None,
+             in_place: bool = False) -> Recording:
+    """The Recording of `log`. servers, current: today's setup, which tells work from waiting. in_place: `log` may be reordered."""
+    work, reading = work_of(log, servers, current), log.reading
+    warnings = list(dict.fromkeys([*reading.warnings, *doubts(log, work), *work.notes]))
+    known = {"arrival_ns": log.start_ns, "demand_ns": work.demand_ns, "duration_ns": log.duration_ns, "endpoint": log.endpoint,
+             "status": log.status, "asked": log.key, "hashed": log.hashed}
+    columns, shift = Columns(), 0
+    columns.update({role: column for role, column in known.items() if column is not None})
+    if work.start_ns is not None:
+        columns.update({role: column if in_place else column.copy() for role, column in columns.items()} | {"arrival_ns": work.start_ns})
+        columns.count = len(work.start_ns)
+        columns.sort("arrival_ns")
+        shift = int(columns["arrival_ns"][0])
+        columns["arrival_ns"] -= shift
     return Recording(
-        name, log.start_ns, work.demand_ns, log.offset_ns, list(reading.refused), reading.refused_total,
-        list(dict.fromkeys([*reading.warnings, *doubts(log, work)])),
-        duration_ns=log.duration_ns, endpoint=log.endpoint, endpoints=tuple(log.endpoints), status=log.status,
-        asked=log.key, reading=reading, work_is=work.source, calibration=work.calibration)
+        name, columns["arrival_ns"], columns.get("demand_ns"), log.offset_ns + shift, list(reading.refused), reading.refused_total,
+        warnings, duration_ns=columns.get("duration_ns"), endpoint=columns.get("endpoint"), endpoints=tuple(log.endpoints),
+        status=columns.get("status"), asked=columns.get("asked"), reading=reading, work_is=work.source, calibration=work.calibration,
+        hashed=columns.get("hashed"), fitted=work.fitted)

@@ -10,7 +10,9 @@ from simulator.engine.clock import MAX_NS, S
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.importers.logs.endpoints import OTHER
+from simulator.scenarios.recordings.fitted import Fitted, Group
 from simulator.scenarios.recordings.recording import SEAL, Recording
+from simulator.systems.load_balancer.config import SLOTS_AT_MOST
 
 LOAD = 0.7
 """The mean load that the number of servers is chosen for."""
@@ -23,20 +25,23 @@ GRACEFUL_STOP_S = 3600
 """How long the requests that are in flight at the end of the recording get to finish."""
 
 _LAW_SERVERS = 10
+_WEIGHTED: dict[str, dict[str, object]] = {
+    "round_robin": {"name": "smooth_weighted_round_robin"}, "least_connections": {"name": "weighted_least_connections"},
+    "random": {"name": "power_of_two", "choices": 1}}
 _DEMAND = {
     "recorded": {"en": "Service times are taken from the recording.", "zh-hans": "服务时间取自流量记录。"},
     "estimated": {"en": "Service times were estimated from request durations.", "zh-hans": "服务时间由请求时长估算而来。"},
     "drawn": {"en": "The recording has no service times, so they are exponentially distributed.",
               "zh-hans": "流量记录不含服务时间，因此采用指数分布。"},
 }
-ESTIMATED = ("fitted", "quiet")
+ESTIMATED = ("fitted", "quiet", "reconstructed")
 """Sources of work (work.py) that made it out of response times."""
 
 
 def scenario(recording: Recording, servers: int | None = None) -> dict:
-    """A Scenario document (for `parse`) that replays `recording` on `servers` servers of one slot.
+    """A Scenario document (for `parse`) that replays `recording` on `servers` servers, with today's workers and strategy.
 
-    servers: None for as many as make the mean load about 70 %. Lasts as long as the recording,
+    servers: None for today's or, if they are unknown, as many as make the mean load about 70 %. Lasts as long as the recording,
     rounded up to whole seconds, and ends with a graceful stop. Without recorded demands the mean of an exponential law makes
     that load. Each of the busiest endpoints is a class of requests.
     """
@@ -45,14 +50,50 @@ def scenario(recording: Recording, servers: int | None = None) -> dict:
     duration_s = min(recording.span_ns // S + 1, MAX_NS // S)
     seconds = max(recording.span_ns / S, 1e-3)
     work = recording.demand_ns.sum(dtype=float) / S / seconds if recording.demand_ns is not None else None
-    servers = servers or _servers(work)
-    document = _filled(recording, servers, LOAD if work is None else work / servers)
+    fitted = recording.fitted or Fitted()
+    groups = _groups(fitted, servers, work)
+    capacity = sum(group.count * group.workers * group.speed for group in groups)
+    document = _filled(recording, sum(group.count for group in groups), LOAD if work is None else work / capacity)
     document["duration_s"] = duration_s
     document["config"] |= {
         "arrivals": {"law": "recorded", "recording": recording.key, "speed_up": 1},
-        "service": {"law": "recorded"} if work is not None else _law(recording.rows / seconds, servers),
-        "servers": [{"count": servers}], "classes": _classes(recording), "graceful_stop_s": GRACEFUL_STOP_S}
+        "service": {"law": "recorded"} if work is not None else _law(recording.rows / seconds, capacity),
+        "servers": [_server_options(group, len(groups) > 1) for group in groups], "classes": _classes(recording),
+        "graceful_stop_s": GRACEFUL_STOP_S}
+    if fitted.strategy:
+        document["config"] |= _strategy(fitted.strategy, len({group.weight for group in groups}) > 1, recording)
+    if fitted.max_connections:
+        document["config"]["queue"] = {"on": True}
+        for options in document["config"]["servers"]:
+            options["max_connections"] = fitted.max_connections
+    if fitted.overhead_ms:
+        document["config"]["client_delay"] = {"law": "constant", "delay_ms": min(fitted.overhead_ms / 2, 3_600_000)}
     return document
+
+
+def _groups(fitted: Fitted, servers: int | None, work: float | None) -> tuple[Group, ...]:
+    """Today's servers, or another number of the most common kind."""
+    if fitted.servers and servers in (None, fitted.servers, fitted.total_workers):
+        groups = fitted.groups
+    else:
+        usual = fitted.usual
+        groups = (usual.model_copy(update={"count": servers or _servers(work and work / usual.workers / usual.speed)}),)
+    most = SLOTS_AT_MOST // sum(group.count for group in groups)
+    return tuple(group.model_copy(update={"workers": min(group.workers, most)}) for group in groups)
+
+
+def _server_options(group: Group, differ: bool) -> dict[str, float]:
+    """Servers that differ get their weight, because the default would tell the balancer their speed."""
+    options = {"count": group.count, "slots": group.workers, "speed": group.speed}
+    if differ:
+        return options | {"weight": group.weight}
+    return {name: value for name, value in options.items() if value != 1 or name == "count"}
+
+
+def _strategy(name: str, weighted: bool, recording: Recording) -> dict[str, object]:
+    """The options for today's strategy, in its weighted form if the weights differ."""
+    strategy = _WEIGHTED[name] if weighted and name in _WEIGHTED else {"name": name}
+    return {"strategy": dict(strategy)} | ({"recorded_sources": True} if recording.hashed is not None else {})
 
 
 def _classes(recording: Recording) -> list[dict]:
@@ -74,7 +115,7 @@ def _servers(work: float | None) -> int:
     return _LAW_SERVERS if work is None else min(max(ceil(work / LOAD), 1), SERVERS_AT_MOST)
 
 
-def _law(rate_per_s: float, servers: int) -> dict:
+def _law(rate_per_s: float, servers: float) -> dict:
     mean_ms = LOAD * servers / rate_per_s * 1000
     return {"law": "exponential", "mean_ms": min(max(float(f"{mean_ms:.3g}"), 0.0001), 86_400_000)}
 

@@ -1,9 +1,10 @@
 """Determines the service demand of each request in a log, and its source.
 
-A dedicated column is preferred, then the upstream response time. Otherwise demand is estimated from response times.
+A dedicated column is preferred, then a reconstruction from the server of each request, then the upstream response time. Otherwise
+demand is estimated from response times.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 
 import numpy as np
 from numpy.typing import NDArray
@@ -11,11 +12,16 @@ from numpy.typing import NDArray
 from simulator.engine.clock import MAX_NS
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
-from simulator.scenarios.recordings.calibration import Calibration, compared
+from simulator.scenarios.recordings import fit_notes, rotation
+from simulator.scenarios.recordings.by_server import fit_by_server
+from simulator.scenarios.recordings.calibration import Calibration, Estimated, compared, held_out
 from simulator.scenarios.recordings.columns import parts
 from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, in_flight
-from simulator.scenarios.recordings.demand import Fit, Sample, Shape, fit, replay, rescaled, sample, shuffle
-from simulator.scenarios.recordings.queues import Floats
+from simulator.scenarios.recordings.current import CurrentSetup
+from simulator.scenarios.recordings.demand import Fit, Sample, Shape, fits, replay, rescaled, sample, shuffle
+from simulator.scenarios.recordings.fitted import Explanation, Fitted, Group
+from simulator.scenarios.recordings.pool import Pool, family
+from simulator.scenarios.recordings.queues import STRATEGIES, Floats
 from simulator.scenarios.recordings.requests import Requests
 
 Selection = slice | NDArray[np.bool_]
@@ -23,9 +29,14 @@ Selection = slice | NDArray[np.bool_]
 MIN_ENDPOINT_REQUESTS = 200
 """The minimum number of requests for an endpoint to get its own estimate of mean demand."""
 
+ERROR_WITH_SERVERS, ERROR_WITHOUT = 0.025, 0.08
+"""The measured standard error of the mean demand that is estimated from response times, with and without the number of servers."""
+
 SOURCES = {
     "column": N_("Service times are taken from a dedicated column of the log."),
     "upstream": N_("Service times are taken from the upstream response time, which may include queueing on the upstream servers."),
+    "reconstructed": N_("Service times were reconstructed from the server of each request: a request is in service from the moment a "
+                        "worker is free until it ends."),
     "fitted": N_("The logged response times include queueing. Service times were estimated so that a replay on your current number of "
                  "servers reproduces those response times."),
     "quiet": N_("Response times include queueing. Service times were estimated by comparing latencies at low and high concurrency. "
@@ -39,11 +50,17 @@ SOURCES = {
 
 @dataclass(frozen=True)
 class Work:
-    """Service demand per request in ns (None if sampled from a distribution), its key in SOURCES, and the calibration, if any."""
+    """Service demand per request in ns (None if sampled from a distribution), its key in SOURCES, and the calibration, if any.
+
+    fitted: the setup and the uncertainty. start_ns: the arrivals, if the fit changed them; they are then no longer sorted.
+    """
 
     demand_ns: NDArray[np.int64] | None
     source: str
     calibration: Calibration | None = None
+    fitted: Fitted | None = None
+    notes: list[Phrase] = field(default_factory=list)
+    start_ns: NDArray[np.int64] | None = None
 
     @property
     def sentence(self) -> Phrase:
@@ -51,33 +68,90 @@ class Work:
         return Phrase(SOURCES[self.source])
 
 
-def work_of(log: Requests, servers: int | None = None) -> Work:
-    """The service demand of the requests in `log`. `servers` is the current number of servers, if known."""
-    name = next((name for name in ("demand", "upstream") if _known(getattr(log, f"{name}_ns"))), None)
+def work_of(log: Requests, servers: int | None = None, current: CurrentSetup | None = None) -> Work:
+    """The service demand of the requests in `log`. `servers` is the current number of servers, and `current` the rest of the setup."""
+    current = replace(current or CurrentSetup(), servers=servers or (current.servers if current else None))
     timed = _known(log.duration_ns)
-    if name:
-        logged = getattr(log, f"{name}_ns")
-        demand = logged if logged.min() >= 0 else np.maximum(logged, 0)
-        calibration = _check(log, demand, servers) if timed and servers else None
-        if name == "upstream" and calibration and not calibration.trusted:  # much of the upstream time is queueing
-            fitted = _estimated(log, servers)
-            if fitted.calibration and fitted.calibration.trusted:
-                return fitted
-        return Work(demand, "column" if name == "demand" else name, calibration)
-    if not timed:
-        return Work(None, "law")
-    return _estimated(log, servers)
+    if log.demand_ns is not None and _known(log.demand_ns):
+        demand = _not_negative(log.demand_ns)
+        return Work(demand, "column", _check(log, demand, current) if timed and current.servers else None, _as_given(current))
+    if timed and (found := _by_server(log, current) or _by_rotation(log, current)):
+        return found
+    if timed and current.servers is None and len(log.servers) > 1 and current.workers:
+        current = replace(current, servers=len(log.servers))
+    if log.upstream_ns is not None and _known(log.upstream_ns):
+        return _from_upstream(log, _not_negative(log.upstream_ns), current, timed)
+    return _estimated(log, current) if timed else Work(None, "law", fitted=_as_given(current))
 
 
 def _known(column: NDArray[np.int64] | None) -> bool:
     return column is not None and bool(np.any(column > 0))
 
 
-def _check(log: Requests, demand: NDArray[np.int64], servers: int) -> Calibration:
-    """Compare the log with a replay of the known demand on the current servers."""
+def _not_negative(column: NDArray[np.int64]) -> NDArray[np.int64]:
+    return column if column.min() >= 0 else np.maximum(column, 0)
+
+
+def _as_given(current: CurrentSetup) -> Fitted | None:
+    """The setup as far as the user gave it; None if they gave neither workers nor strategy."""
+    return _given(current) if current.workers or current.strategy else None
+
+
+def _given(current: CurrentSetup) -> Fitted:
+    return Fitted(
+        groups=(Group(count=current.servers or 0, workers=current.workers or 1),), strategy=current.strategy,
+        servers_from="given" if current.servers else "guessed", workers_from="given" if current.workers else "guessed",
+        strategy_from="given" if current.strategy else "guessed")
+
+
+def _by_server(log: Requests, current: CurrentSetup, named: bool = True) -> Work | None:
+    found = fit_by_server(log, current, named)
+    if found is None:
+        return None
+    source = "reconstructed" if found.queues else "upstream" if _known(log.upstream_ns) else "response"
+    return Work(found.demand_ns, source, found.calibration, found.fitted, found.notes, found.start_ns)
+
+
+def _by_rotation(log: Requests, current: CurrentSetup) -> Work | None:
+    """The fit of a log with a fine clock whose order reveals the server of each request."""
+    assert log.duration_ns is not None, "there are durations"
+    if log.reading.tick_ns or log.duration_ns.min() < 0 or len(set(current.weights)) > 1:
+        return None
+    observed, single = _sample(log, slice(None), current), (current.workers or 1) == 1
+    servers = (rotation.period(observed, current.servers) or rotation.period(observed, None)) if single else None
+    if servers is None and current.workers and current.strategy and family(current.strategy) == "round_robin":
+        servers = current.servers if not single else None
+    if servers is None:
+        return None
+    server = rotation.assigned(log.start_ns, log.duration_ns, servers, single)
+    names = [str(number) for number in range(servers)]
+    return _by_server(replace(log, server=server, servers=names, attempts=None), replace(current, workers=current.workers or 1), False)
+
+
+def _from_upstream(log: Requests, demand: NDArray[np.int64], current: CurrentSetup, timed: bool) -> Work:
+    """The upstream time as demand, unless much of it is queueing."""
+    calibration = _check(log, demand, current) if timed and current.servers else None
+    estimated = _estimated(log, current) if timed else None
+    if estimated and not (calibration and calibration.trusted) and estimated.calibration and estimated.calibration.usable:
+        return estimated
+    fitted = _given(current).model_copy(update={"work_error": ERROR_WITH_SERVERS, "verdict": calibration and calibration.verdict})
+    if estimated and estimated.calibration and estimated.demand_ns is not None:
+        share = round(float(estimated.demand_ns.mean() / demand.mean()), 4)
+        fitted = fitted.model_copy(update={"explanations": (Explanation(differs="queueing", work=share),) * (share < 1)})
+    return Work(demand, "upstream", calibration, fitted, fit_notes.of_estimate(fitted))
+
+
+def _strategies(current: CurrentSetup) -> tuple[str, ...]:
+    return (family(current.strategy),) if current.strategy else tuple(STRATEGIES)
+
+
+def _check(log: Requests, demand: NDArray[np.int64], current: CurrentSetup) -> Calibration:
+    """Compare the log with a replay of the known demand on the current servers, with the strategy that comes closest."""
     timed_rows = _timed_rows(log)
-    observed = _sample(log, timed_rows)
-    return compared(observed, replay(observed, demand[timed_rows][observed.indices].astype(float), servers, "power_of_two"), given=True)
+    observed = _sample(log, timed_rows, current)
+    work = demand[timed_rows][observed.indices].astype(float)
+    replays = [replay(observed, work, current.servers or 1, strategy) for strategy in _strategies(current)]
+    return compared(observed, min(replays, key=lambda found: abs(found.response.mean() - observed.response.mean())), given=True)
 
 
 def _timed_rows(log: Requests) -> Selection:
@@ -86,20 +160,23 @@ def _timed_rows(log: Requests) -> Selection:
     return slice(None) if log.duration_ns.min() >= 0 else log.duration_ns >= 0  # a slice avoids copies
 
 
-def _sample(log: Requests, timed_rows: Selection) -> Sample:
+def _sample(log: Requests, timed_rows: Selection, current: CurrentSetup) -> Sample:
     assert log.duration_ns is not None, "there are durations"
-    return sample(log.start_ns[timed_rows], log.duration_ns[timed_rows], Clock(log.reading.tick_ns, log.reading.time_is == "end"))
+    clock = Clock(log.reading.tick_ns, log.reading.time_is == "end")
+    return sample(log.start_ns[timed_rows], log.duration_ns[timed_rows], clock, current.workers or 1)
 
 
-def _estimated(log: Requests, servers: int | None) -> Work:
+def _estimated(log: Requests, current: CurrentSetup) -> Work:
     assert log.duration_ns is not None, "there are durations"
     timed_rows = _timed_rows(log)
-    observed = _sample(log, timed_rows)
-    found = fit(observed, servers)
+    observed = _sample(log, timed_rows, current)
+    candidates = fits(observed, current.servers, _strategies(current))
     start, response = log.start_ns[timed_rows], log.duration_ns[timed_rows]
-    if found is None:
+    if not candidates:
         work_ns = response if response.max() <= MAX_NS else np.minimum(response, MAX_NS)
-        return Work(_filled(work_ns, timed_rows), "response" if observed.enough else "few")
+        fitted = _given(current).model_copy(update={"work_error": ERROR_WITH_SERVERS})
+        return Work(_filled(work_ns, timed_rows), "response" if observed.enough else "few", fitted=fitted)
+    found = candidates[0]
     work = found.work.copy()
     if len(start) > len(observed.start) or (log.endpoint is not None and not found.exact):
         concurrency = observed.concurrency if len(start) == len(observed.start) else in_flight(start, response)
@@ -111,8 +188,26 @@ def _estimated(log: Requests, servers: int | None) -> Work:
             for part in parts(len(work)):
                 work[part] *= factors[kind[part]]
             found = rescaled(observed, work, found)
-    return Work(_filled(_as_integers(work), timed_rows), "fitted" if servers else "quiet",
-                compared(observed, found, given=servers is not None))
+    calibration = held_out(Estimated(observed.start, observed.response, found.work, scaled=True),
+                           Pool.equal(found.servers, observed.workers, found.strategy), current.servers is not None,
+                           found.steeper * float(observed.concurrency.mean()))
+    fitted = _described(observed, candidates, current, calibration)
+    return Work(_filled(_as_integers(work), timed_rows), "fitted" if current.servers else "quiet", calibration, fitted,
+                fit_notes.of_estimate(fitted))
+
+
+def _described(observed: Sample, candidates: list[Fit], current: CurrentSetup, calibration: Calibration) -> Fitted:
+    """The best of `candidates`, with the others as its rivals."""
+    best, total = candidates[0], max(float(candidates[0].work.sum()), 1.0)
+    rivals = [Explanation(differs="strategy", strategy=found.strategy, work=round(float(found.work.sum()) / total, 4))
+              for found in candidates[1:]]
+    if not current.workers and best.strategy != "least_connections":  # workers that share a queue behave like least connections
+        pooled = fits(observed, best.servers, ("least_connections",))[0]
+        rivals.append(Explanation(differs="workers", work=round(float(pooled.work.sum()) / total, 4)))
+    return _given(current).model_copy(update={
+        "groups": (Group(count=best.servers, workers=observed.workers),), "strategy": current.strategy or best.strategy,
+        "work_error": ERROR_WITH_SERVERS if current.servers else ERROR_WITHOUT, "unsure": 1.0, "explanations": tuple(rivals),
+        "verdict": calibration.verdict})
 
 
 def _queueing_delay(observed: Sample, found: Fit) -> tuple[Floats, Floats]:

@@ -8,6 +8,7 @@ from simulator.scenarios.experiments.replication import LEAST_SHARE, LEAST_SHARE
 from simulator.scenarios.experiments.sizing import LOOK, looks
 from simulator.scenarios.experiments.verdicts import objective_of
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.variation import replays_service_times
 
 SEEDS_ALIKE = N_("For each seed, all configurations get the same arrivals and service times (common random numbers).")
 INTERVALS = N_("Intervals are 95 % confidence intervals (Student's t) over independent seeds.")
@@ -17,6 +18,8 @@ ANOTHER_DAY = N_("Each seed generates a new day of traffic by resampling blocks 
 TOMORROW = N_("The intervals cover 95 % of the resampled days (Student's t). More seeds barely narrow them, because only one day was "
               "recorded. Results for a weekday do not apply to a Sunday.")
 SAME_DAY = N_("Every seed replays the recording unchanged, so the intervals do not apply to other days.")
+FITTED = N_("If the service times were estimated from the log, each seed also varies them within the uncertainty of that fit, and half of "
+            "the seeds use any rival explanations of the log. The intervals include this uncertainty, which more seeds do not reduce.")
 PERCENTILES = N_("Percentiles are computed from the pooled requests of all seeds and are accurate to 0.2 %. Their intervals come from "
                  "the per-seed percentiles.")
 UNSTABLE = N_("A configuration is unstable if its mean load exceeds the total server capacity, or overloads a server that gets a fixed "
@@ -68,8 +71,8 @@ def metric_assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
 
 def assumptions(document: ScenarioDocument, plan: dict) -> list[Phrase]:
     """The assumptions of a latency experiment."""
-    said = [Phrase(SEEDS_ALIKE), *_intervals(document), Phrase(LATENCY), Phrase(PERCENTILES), Phrase(UNSTABLE), _served(document, plan),
-            *_warm_up(document, plan)]
+    said = [Phrase(SEEDS_ALIKE), *_intervals(document), *_fit(document), Phrase(LATENCY), Phrase(PERCENTILES), Phrase(UNSTABLE),
+            _served(document, plan), *_warm_up(document, plan)]
     if plan["kind"] == "sizing":
         return said + _sizing(plan)
     if compared_axis(document, plan) is not None:
@@ -93,6 +96,10 @@ def _intervals(document: ScenarioDocument) -> list[Phrase]:
     if any(how.get("resampled") for how in ways):
         return [Phrase(ANOTHER_DAY), Phrase(TOMORROW)]
     return [Phrase(INTERVALS), Phrase(SAME_DAY)] if ways else [Phrase(INTERVALS)]
+
+
+def _fit(document: ScenarioDocument) -> list[Phrase]:
+    return [Phrase(FITTED)] if replays_service_times(document) else []
 
 
 def _warm_up(document: ScenarioDocument, plan: dict) -> list[Phrase]:

@@ -3,6 +3,9 @@
 A confidence interval of the mean shrinks with every seed. But all resampled days derive from one recorded day, which is itself a sample,
 and a future day is another. The error of the mean of n seeds therefore has three variance components: the future day and the recorded day,
 each equal to the variance between seeds, and the mean itself, at 1/n of that.
+
+If service times were estimated, each seed also draws from the uncertainty of that fit. The truth is one such draw, so this variance
+does not shrink with more seeds either.
 """
 
 from collections.abc import Mapping, Sequence
@@ -15,10 +18,15 @@ from simulator.judges.statistics import Interval, mean_interval
 RESAMPLED = "resampled"
 """The key that marks a record as measured on a resampled day."""
 
+ESTIMATED = "estimated"
+"""The key that marks a record as measured with a draw from the uncertainty of a fit."""
+
 
 def widening(records: Sequence[Mapping[str, object]]) -> float:
     """The factor by which these records' intervals are wider than Student's t intervals. 1 if the seeds are independent."""
-    return sqrt(2 * len(records) + 1) if records and records[0].get(RESAMPLED) else 1.0
+    if records and records[0].get(RESAMPLED):
+        return sqrt(2 * len(records) + 1)
+    return sqrt(len(records) + 1) if records and records[0].get(ESTIMATED) else 1.0
 
 
 def widening_of_differences(records: Sequence[Mapping[str, object]]) -> float:

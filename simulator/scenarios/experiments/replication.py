@@ -17,8 +17,9 @@ from simulator.judges.objective import Objective
 from simulator.judges.statistics import mser5
 from simulator.judges.tail import NOTHING, Tail
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments.prediction_interval import RESAMPLED
+from simulator.scenarios.experiments.prediction_interval import ESTIMATED, RESAMPLED
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.recordings.variation import drawn, fitted_recording
 from simulator.scenarios.replayed import replayed
 
 SAMPLES = 128
@@ -39,7 +40,7 @@ def pilot(document: ScenarioDocument, seed: int, inputs: Mapping, beat: Callable
 
     The pilot's seed is none of those that are measured, so what is left out does not depend on what is measured.
     """
-    found = _played(document, seed, 0, PILOT_SAMPLES, inputs, beat, levels_only=True)
+    found = replicated(document, seed, 0, PILOT_SAMPLES, inputs, beat, levels_only=True)
     return ceil(document.duration_ns * mser5(found.levels) / len(found.levels))
 
 
@@ -50,11 +51,15 @@ def record(document: ScenarioDocument, seed: int, warm_ns: int, inputs: Mapping,
     limit_ms: how soon an answer must come, instead of what the document's objective says.
     """
     objective = document.objective if limit_ms is None else Objective(below_ms=float(limit_ms))
-    found = _played(document, seed, warm_ns, SAMPLES, inputs, beat, objective)
+    estimated = fitted_recording(document, inputs) is not None
+    document, inputs = drawn(document, inputs, seed)
+    found = replicated(document, seed, warm_ns, SAMPLES, inputs, beat, objective)
     tail = Tail(found.latencies, found.shortest, found.longest)
     made = {"seed": seed, "stable": found.stable, **found.scalars, "outcomes": found.outcomes, "extras": found.extras}
     if any(how.get("resampled") for how in document.replays().values()):
         made[RESAMPLED] = True
+    if estimated:
+        made[ESTIMATED] = True
     if objective is not None:
         if "timely" not in made:  # a system that does not say it itself
             limit_ms = objective.below_ms
@@ -78,8 +83,9 @@ def least_warm_up(document: ScenarioDocument, lost: int = 0) -> int:
     return max(document.warm_up_ns, ceil(document.duration_ns * share))
 
 
-def _played(document: ScenarioDocument, seed: int, warm_ns: int, samples: int, inputs: Mapping, beat,
-            objective: Objective | None = None, levels_only: bool = False) -> Replication:
+def replicated(document: ScenarioDocument, seed: int, warm_ns: int, samples: int, inputs: Mapping, beat: Callable[[], None] = lambda: None,
+               objective: Objective | None = None, levels_only: bool = False) -> Replication:
+    """Run one seed for its numbers only."""
     actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
     order = Order(document.duration_ns, warm_ns, samples, actions, replayed(document, inputs, seed, actions), beat, objective, levels_only)
     try:

@@ -1,7 +1,8 @@
 """Calibration: compares a log's response times with those of a replay on the current servers, to rate the model's reliability."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from itertools import pairwise
 
 import numpy as np
 
@@ -9,7 +10,9 @@ from simulator.engine.clock import MS
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.demand import Fit, Sample
-from simulator.scenarios.recordings.queues import Floats
+from simulator.scenarios.recordings.pool import Pool
+from simulator.scenarios.recordings.queues import Floats, draws
+from simulator.scenarios.recordings.visits import Indices
 
 SHARES = (0.01, *(step / 20 for step in range(1, 19)), 0.925, 0.95, 0.975, 0.99, 0.995, 0.999)
 """The quantiles at which the distributions are compared."""
@@ -25,21 +28,40 @@ STRATEGIES = {
     "power_of_two": N_("power of two choices"), "least_connections": N_("least connections"), "round_robin": N_("round robin"),
     "random": N_("random selection")}
 
+MAX_ALLOWANCE = 0.5
+DRAWS = 6
+"""The number of replays with held-out service times."""
+
 _GIVEN = N_("A replay on {servers} servers with {strategy}")
 _FOUND = N_("The best fit for the log is {servers} servers with {strategy}. A replay on that setup")
+_WITH_WORKERS = N_("A replay on {servers} servers of {workers} workers with {strategy}")
 VERDICTS = {
-    "good": N_("{replay} matches the logged latencies, including at peak load. The model is reliable."),
-    "rough": N_("{replay} roughly matches the logged latencies. Use this model to rank strategies rather than to predict exact latencies."),
-    "poor": N_("{replay} does not match the log. Latencies from this model are unreliable."),
+    "good": N_("{replay} matches latencies that it was not fitted to: {errors}. This checks the current setup only; each prediction "
+               "has its own interval."),
+    "rough": N_("{replay} only roughly matches latencies that it was not fitted to: {errors}. Use this model to rank strategies, not to "
+                "predict latencies."),
+    "poor": N_("{replay} does not match the log: {errors}. Latencies from this model are unreliable."),
     "unhurried": N_("{replay} slows down at peak load, but the logged latencies barely change. Latencies from this model are "
-                    "unreliable. If each server handles several requests concurrently, enter the total number of workers as the number "
-                    "of servers."),
+                    "unreliable. If each server handles several requests concurrently, enter the number of workers per server."),
 }
+_ERRORS = N_("p50 is off by {p50} % and p99 by {p99} %, of which sampling error can explain {p50_allowed} % and {p99_allowed} %")
+
+STORED_ONLY = (
+    N_("{replay} matches the logged latencies, including at peak load. The model is reliable."),
+    N_("{replay} roughly matches the logged latencies. Use this model to rank strategies rather than to predict exact latencies."),
+    N_("{replay} does not match the log. Latencies from this model are unreliable."),
+    N_("{replay} slows down at peak load, but the logged latencies barely change. Latencies from this model are "
+       "unreliable. If each server handles several requests concurrently, enter the total number of workers as the number "
+       "of servers."))
+"""Verdicts that released versions stored. Listing them keeps their translations in the catalogue."""
 
 
 @dataclass(frozen=True)
 class Calibration:
-    """Logged and replayed response times in ns: quantiles at SHARES, and means. `given` is False if the server count was estimated."""
+    """Logged and replayed response times in ns: quantiles at SHARES, and means. `given` is False if the server count was estimated.
+
+    allowance: the relative sampling error that is tolerated for the mean and each of FIGURES.
+    """
 
     servers: int
     strategy: str
@@ -49,37 +71,101 @@ class Calibration:
     replay: Floats
     log_mean: float
     replay_mean: float
+    allowance: tuple[float, ...] = (0.0,) * (1 + len(FIGURES))
+    workers: int = 1
 
     @property
     def trusted(self) -> bool:
-        """Whether the model's latencies are usable."""
+        """Whether the model reproduces the current setup. Whether a prediction can be trusted is decided for each one."""
+        return self.verdict == "good"
+
+    @property
+    def usable(self) -> bool:
+        """Whether the model is at least good enough to rank strategies."""
         return self.verdict in ("good", "rough")
 
     @property
     def sentence(self) -> Phrase:
         """The verdict."""
-        replay = Phrase(_GIVEN if self.given else _FOUND, servers=self.servers, strategy=Phrase(STRATEGIES[self.strategy]))
-        return Phrase(VERDICTS[self.verdict], replay=replay)
+        setup = {"servers": self.servers, "strategy": Phrase(STRATEGIES[self.strategy])}
+        replay = Phrase(_WITH_WORKERS, workers=self.workers, **setup) if self.workers > 1 else Phrase(
+            _GIVEN if self.given else _FOUND, **setup)
+        errors = {}
+        for (name, share), allowed in zip(FIGURES.items(), self.allowance[1:], strict=True):
+            error = self.replay[SHARES.index(share)] / max(self.log[SHARES.index(share)], 1.0) - 1
+            errors |= {name: f"{100 * abs(error):.0f}", f"{name}_allowed": f"{100 * allowed:.0f}"}
+        return Phrase(VERDICTS[self.verdict], replay=replay, errors=Phrase(_ERRORS, **errors))
 
     def document(self, render: Callable[[str], object]) -> dict[str, object]:
         """The calibration as JSON. `render` converts the sentence."""
         return {
             "servers": self.servers, "strategy": self.strategy, "given": self.given, "verdict": self.verdict, "trusted": self.trusted,
-            "sentence": render(self.sentence), "shares": list(SHARES),
+            "sentence": render(self.sentence), "shares": list(SHARES), "workers": self.workers, "tolerance": GOOD[0],
+            "allowance": dict(zip(("mean", *FIGURES), self.allowance, strict=True)),
             **{name: _distribution(times, mean) for name, times, mean in (
                 ("log", self.log, self.log_mean), ("replay", self.replay, self.replay_mean))}}
 
 
 def compared(log: Sample, replay: Fit, given: bool) -> Calibration:
-    """Compare `log` with a replay of it."""
-    replay_quantiles, log_quantiles = np.quantile(replay.response, SHARES), np.quantile(log.response, SHARES)
-    means = float(replay.response.mean()), float(log.response.mean())
-    figures = [means, *((replay_quantiles[SHARES.index(share)], log_quantiles[SHARES.index(share)]) for share in FIGURES.values())]
-    tolerances = _sampling_error(log.response)
-    error = max(abs(replayed / max(logged, 1.0) - 1) - noise for (replayed, logged), noise in zip(figures, tolerances, strict=True))
-    slowdown = replay.steeper * float(log.concurrency.mean())
-    return Calibration(replay.servers, replay.strategy, given, _verdict(error, slowdown), log_quantiles, replay_quantiles, means[1],
-                       means[0])
+    """Compare `log` with a replay whose service times were logged, not fitted."""
+    unrated = Calibration(
+        replay.servers, replay.strategy, given, "", np.quantile(log.response, SHARES), np.quantile(replay.response, SHARES),
+        float(log.response.mean()), float(replay.response.mean()), tuple(_sampling_error(log.response).tolist()), log.workers)
+    return _rated(unrated, replay.steeper * float(log.concurrency.mean()))
+
+
+@dataclass(frozen=True)
+class Estimated:
+    """Logged requests in order of arrival, with their estimated service times.
+
+    scaled: the service times were scaled so that a replay has the logged mean. overhead_ns: what a replay adds to each request.
+    """
+
+    start: Floats
+    response: Floats
+    work: Floats
+    scaled: bool
+    overhead_ns: float = 0.0
+
+
+def held_out(log: Estimated, pool: Pool, given: bool, slowdown: float) -> Calibration:
+    """Cross-validate the fit: each block of the log is replayed with the service times of its neighbour.
+
+    A request's own service time would reproduce its latency whether the model is right or not. `slowdown`: see `_verdict`.
+    """
+    count = len(log.start)
+    edges = np.linspace(0, count, min(BATCHES, count // 2 * 2) + 1).astype(int)
+    blocks = [np.arange(first, last) for first, last in pairwise(edges)]
+    work = log.work * _fold_scales(log, pool, blocks) if log.scaled else log.work
+    replays = []
+    for seed in range(DRAWS):
+        mixed = [block[np.argsort(draws(f"held out/{seed}/{number}", len(block)))] for number, block in enumerate(blocks)]
+        borrowed = np.concatenate([np.resize(mixed[number ^ 1], len(block)) for number, block in enumerate(blocks)])
+        response = pool.serve(log.start, work[borrowed], seed).stay + log.overhead_ns
+        replays.append([response.mean(), *np.quantile(response, SHARES)])
+    middle = np.median(replays, axis=0)
+    spread = np.log(np.maximum(replays, 1.0)).std(axis=0, ddof=1)[[0, *(1 + SHARES.index(share) for share in FIGURES.values())]]
+    allowance = np.minimum(2.5 * spread, MAX_ALLOWANCE)
+    return _rated(Calibration(len(pool.workers), pool.strategy, given, "", np.quantile(log.response, SHARES), middle[1:],
+                              float(log.response.mean()), float(middle[0]), tuple(allowance.tolist()),
+                              int(np.median(pool.workers))), slowdown)
+
+
+def _fold_scales(log: Estimated, pool: Pool, blocks: list[Indices]) -> Floats:
+    """Factors that refit the scale of the service times on the even and on the odd blocks alone, to first order."""
+    response, scales = pool.serve(log.start, log.work).stay + log.overhead_ns, np.ones(len(log.work))
+    for fold in (np.concatenate(blocks[0::2]), np.concatenate(blocks[1::2])):
+        logged, replayed, work = (max(float(times[fold].mean()), 1.0) for times in (log.response, response, log.work))
+        scales[fold] = (logged / replayed) ** min(work / replayed, 1.0) ** 1.5
+    return scales
+
+
+def _rated(calibration: Calibration, slowdown: float) -> Calibration:
+    places = [SHARES.index(share) for share in FIGURES.values()]
+    replayed = np.array([calibration.replay_mean, *calibration.replay[places]])
+    logged = np.array([calibration.log_mean, *calibration.log[places]])
+    error = float(np.max(np.abs(replayed / np.maximum(logged, 1.0) - 1) - calibration.allowance))
+    return replace(calibration, verdict=_verdict(error, slowdown))
 
 
 def _sampling_error(response: Floats) -> Floats:

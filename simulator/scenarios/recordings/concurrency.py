@@ -44,10 +44,12 @@ def in_flight(start: Times, response: Times) -> Counts:
 
 
 def in_flight_by(clock: Clock, start: Floats, response: Floats) -> Counts:
-    """Concurrency as a log with this clock would show it: timestamps are spread over their tick, so order within a tick is lost."""
+    """Concurrency as a log with this clock would show it: timestamps are spread over their tick, in the order of the file."""
     if clock.tick_ns:
         moment = start + response if clock.at_end else start
-        moment = (np.floor(moment / clock.tick_ns) + draws("tick", len(start))) * clock.tick_ns
+        ticks = np.floor(moment / clock.tick_ns)
+        moment = np.empty(len(start))
+        moment[np.lexsort((start + response, ticks))] = np.sort(ticks + draws("tick", len(start))) * clock.tick_ns
         start = moment - response if clock.at_end else moment
     return in_flight(start, response)
 

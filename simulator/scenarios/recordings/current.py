@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-MAX_WORKERS = 10_000
+MAX_WORKERS = 1000
 
 
 @dataclass(frozen=True)

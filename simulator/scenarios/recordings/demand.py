@@ -5,6 +5,7 @@ fitted so that a replay of the same arrivals on the current servers reproduces t
 unknown, it is fitted so that the replay also slows down with concurrency as the log does. Times are floats in ns.
 """
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
@@ -15,6 +16,7 @@ from simulator.engine.chance import key
 from simulator.engine.draws import uniforms_at
 from simulator.scenarios.recordings.columns import parts
 from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, difference, in_flight, in_flight_by, level, shows_queueing
+from simulator.scenarios.recordings.pool import Pool
 from simulator.scenarios.recordings.queues import STRATEGIES, Floats, draws, reconstructed
 
 REPLAYED = 24_000
@@ -29,6 +31,9 @@ GOOD_MISFIT = 1.6
 
 IMPROVEMENT = 0.8
 """Another strategy is preferred only if it reduces the misfit to this fraction."""
+
+RIVAL_MISFIT = 4.0
+"""A strategy remains a possible explanation up to this multiple of the best misfit."""
 
 CLASSES = 40
 """The maximum number of concurrency classes."""
@@ -51,13 +56,20 @@ _CLOSE = 0.004
 
 @dataclass(frozen=True)
 class Sample:
-    """The replayed requests: start time, response time, concurrency on arrival and index in the log."""
+    """The replayed requests: start time, response time, concurrency on arrival and index in the log. Each server has `workers`."""
 
     start: Floats
     response: Floats
     concurrency: Counts
     clock: Clock
     indices: NDArray[np.int64]
+    workers: int = 1
+
+    def served(self, work: Floats, servers: int, strategy: str) -> Floats:
+        """The response times of a replay."""
+        if self.workers == 1:
+            return STRATEGIES[strategy](self.start, work, servers)
+        return Pool.equal(servers, self.workers, strategy).serve(self.start, work).stay
 
     @property
     def enough(self) -> bool:
@@ -94,7 +106,7 @@ class Fit:
     exact: bool = False
 
 
-def sample(start: Times, response: Times, clock: Clock) -> Sample:
+def sample(start: Times, response: Times, clock: Clock, workers: int = 1) -> Sample:
     """All requests, or evenly spaced blocks of them with the gaps removed."""
     each = REPLAYED // BLOCKS
     if len(start) > REPLAYED:
@@ -107,29 +119,35 @@ def sample(start: Times, response: Times, clock: Clock) -> Sample:
         gaps = starts[each::each] - starts[each - 1:-1:each] - durations.max()
         starts = starts - np.repeat(np.concatenate([[0.0], np.cumsum(np.maximum(gaps, 0.0))]), each)
     starts = starts - starts[0]
-    return Sample(starts, durations, in_flight(starts, durations), clock, indices)
+    return Sample(starts, durations, in_flight(starts, durations), clock, indices, workers)
 
 
-def fit(log: Sample, servers: int | None = None) -> Fit | None:
-    """The replay that best explains `log`; None if there is no sign of queueing, so that response time is service time.
+def fits(log: Sample, servers: int | None = None, strategies: Sequence[str] = tuple(STRATEGIES)) -> list[Fit]:
+    """The replays that explain `log`, the best first; none if there is no sign of queueing, so that response time is service time.
 
     If `servers` is given, the strategy with the most demand is chosen among those that fit about equally well, to avoid underprovisioning.
     Otherwise an equivalent server count is estimated, with the first strategy that fits.
     """
     if servers:
-        fits = [found for strategy in STRATEGIES if (found := _fit_servers(log, servers, strategy, given=True))]
-        least = min(found.misfit for found in fits)
-        return max((found for found in fits if IMPROVEMENT * found.misfit <= least), key=lambda found: found.work.sum())
+        tried = [found for strategy in strategies if (found := _fit_servers(log, servers, strategy, given=True))]
+        least = min(found.misfit for found in tried)
+        chosen = max((found for found in tried if IMPROVEMENT * found.misfit <= least), key=lambda found: found.work.sum())
+        return [chosen, *(found for found in tried if found is not chosen and found.misfit <= RIVAL_MISFIT * max(least, 1.0))]
     if not (log.enough and shows_queueing(log.concurrency, log.levels)):
-        return None
+        return []
     best: Fit | None = None
-    for strategy in STRATEGIES:
+    for strategy in strategies:
         found = _search(log, strategy)
         if found and (best is None or found.misfit < IMPROVEMENT * best.misfit):
             best = found
         if best and best.misfit < GOOD_MISFIT:
             break
-    return best
+    return [best] if best else []
+
+
+def fit(log: Sample, servers: int | None = None) -> Fit | None:
+    """The best of `fits`."""
+    return next(iter(fits(log, servers)), None)
 
 
 class Shape:
@@ -187,7 +205,7 @@ def _following(ends: NDArray[np.int64], kind: Counts) -> NDArray[np.int64]:
 
 def replay(log: Sample, work: Floats, servers: int, strategy: str) -> Fit:
     """Replay the requests in `log` with the given demands."""
-    return _compared(log, work, STRATEGIES[strategy](log.start, work, servers), servers, strategy)
+    return _compared(log, work, log.served(work, servers, strategy), servers, strategy)
 
 
 def rescaled(log: Sample, work: Floats, before: Fit) -> Fit:
@@ -203,11 +221,11 @@ def _fit_servers(log: Sample, servers: int, strategy: str, given: bool = False) 
 
     If the count is `given`, a contradiction is tolerated: the log may have lost the request order or broken ties differently.
     """
-    shape, reconstructs = log.shape, strategy in DETERMINISTIC or servers <= FEW_SERVERS
+    shape, reconstructs = log.shape, log.workers == 1 and (strategy in DETERMINISTIC or servers <= FEW_SERVERS)
     if reconstructs:
         shape, contradictions = reconstructed(log.start, log.response, servers, strategy)
         if strategy in DETERMINISTIC and contradictions > MAX_CONTRADICTIONS:
-            if not given or (strategy == "round_robin" and not log.clock.tick_ns):
+            if not given:
                 return None
             shape, reconstructs = log.shape, False
     work, response = _scaled(log, shape, servers, strategy)
@@ -220,7 +238,7 @@ def _compared(log: Sample, work: Floats, response: Floats, servers: int, strateg
     # Reconstructed demand reproduces the log's responses trivially, and with a coarse clock it is biased by busy periods. After shuffling,
     # it slows down like the log only if it is right.
     if reconstructs or log.clock.tick_ns > float(log.response.mean()):
-        shown = STRATEGIES[strategy](log.start, work[np.argsort(draws("order", len(work)))], servers)
+        shown = log.served(work[np.argsort(draws("order", len(work)))], servers, strategy)
     concurrency, levels = in_flight_by(log.clock, log.start, shown), level(shown, float(log.response.mean()))
     return Fit(servers, strategy, work, response, *difference(log.concurrency, log.levels, concurrency, levels),
                exact=reconstructs and (strategy in DETERMINISTIC or servers == 1))
@@ -230,10 +248,10 @@ def _scaled(log: Sample, shape: Floats, servers: int, strategy: str) -> tuple[Fl
     """Scale `shape` so that the replay matches the logged mean. Returns the demands and the replay's response times."""
     target, mean_shape = float(log.response.mean()), max(float(shape.mean()), 1e-9)
     most = target / mean_shape
-    capacity = servers * float(log.start[-1]) / len(log.start) / mean_shape
+    capacity = servers * log.workers * float(log.start[-1]) / len(log.start) / mean_shape
     factor, low, high = 1.0 if shape is not log.shape else min(most, 0.8 * capacity or most), 0.0, most
     for _ in range(12):
-        response = STRATEGIES[strategy](log.start, factor * shape, servers)
+        response = log.served(factor * shape, servers, strategy)
         mean = float(response.mean())
         if abs(mean / target - 1) < _CLOSE or high - low < 1e-4 * most:
             break
@@ -246,16 +264,17 @@ def _scaled(log: Sample, shape: Floats, servers: int, strategy: str) -> tuple[Fl
 
 def _search(log: Sample, strategy: str) -> Fit | None:
     """The Fit for the server count at which the replay slows down as the log does."""
-    if strategy in DETERMINISTIC:
+    if strategy in DETERMINISTIC and log.workers == 1 and not log.clock.tick_ns:
         numbers = _round_robin_counts(log) if strategy == "round_robin" else _least_connections_counts(log)
-        fits = [fit for number in numbers if (fit := _fit_servers(log, number, strategy))]
-        return min(fits, key=lambda fit: fit.misfit, default=None)
-    busy = float(log.response.sum()) / float(log.start[-1])
+        exact = [fit for number in numbers if (fit := _fit_servers(log, number, strategy))]
+        if exact:
+            return min(exact, key=lambda fit: fit.misfit)
+    busy = float(log.response.sum()) / float(log.start[-1]) / log.workers
     found: dict[int, Fit | None] = {}
 
     def steep(servers: int) -> float:
         if servers not in found:
-            found[servers] = _fit_servers(log, servers, strategy)
+            found[servers] = _fit_servers(log, servers, strategy, given=True)
         fit = found[servers]
         return fit.steeper if fit else 1.0
 

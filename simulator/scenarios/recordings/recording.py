@@ -14,6 +14,7 @@ from numpy.typing import NDArray
 from simulator.engine.clock import S
 from simulator.scenarios.recordings.calibration import Calibration
 from simulator.scenarios.recordings.columns import slices
+from simulator.scenarios.recordings.fitted import Fitted
 from simulator.scenarios.recordings.packing import packed, unpacked
 from simulator.scenarios.recordings.requests import Reading
 
@@ -43,7 +44,7 @@ class Recording:
     What a log tells besides, None where it does not: duration_ns, how long each request took as logged
     (-1: not told); endpoint, places in `endpoints`, some of whose names may be sealed; status codes; asked, numbers from 0 that are equal for requests
     which ask for the same thing. reading: how the log was read; work_is: where the work is known from (work.SOURCES).
-    hashed: the proxy's own 32-bit hash of each request's key.
+    hashed: the proxy's own 32-bit hash of each request's key. fitted: the setup and uncertainty, if the work was estimated.
     """
 
     name: str
@@ -62,6 +63,7 @@ class Recording:
     work_is: str = ""
     calibration: Calibration | None = None
     hashed: NDArray[np.int64] | None = None
+    fitted: Fitted | None = None
 
     def __post_init__(self) -> None:
         """Arrays become read-only: a Recording is shared between Runs."""
@@ -113,7 +115,7 @@ class Recording:
 
     @property
     def today(self) -> int | None:
-        """How many servers answer these requests today, where somebody said so."""
+        """How many servers answer these requests today, where somebody or the log said so."""
         return self.calibration.servers if self.calibration and self.calibration.given else None
 
     def to_bytes(self) -> bytes:
@@ -121,6 +123,8 @@ class Recording:
         about = {"name": self.name, "offset_ns": self.offset_ns, "refused": self.refused, "refused_total": self.refused_total,
                  "warnings": self.warnings, "endpoints": list(self.endpoints), "work_is": self.work_is,
                  "reading": self.reading and {name: getattr(self.reading, name) for name in READ}}
+        if self.fitted:
+            about["fitted"] = self.fitted.model_dump(mode="json")
         columns, how = {}, {}
         for name in COLUMNS:
             values = getattr(self, name)
@@ -137,6 +141,7 @@ class Recording:
         with np.load(BytesIO(data), allow_pickle=False) as arrays:
             about = json.loads(arrays["about"].tobytes())
             about["refused"] = [tuple(row) for row in about["refused"]]
+            about["fitted"] = Fitted.model_validate(about["fitted"]) if "fitted" in about else None
             how, read = about.pop("packed", {}), about.pop("reading", None)
             columns = {name: unpacked(arrays[name], how[name]) if name in how else arrays[name] for name in COLUMNS if name in arrays.files}
         reading = read and Reading(**read, **{name: about[name] for name in ("refused", "refused_total", "warnings")})

@@ -1,0 +1,68 @@
+"""What a user should know about a fit: what was assumed, where the log disagrees with them, and what would settle it."""
+
+from simulator.engine.words import N_
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.calibration import STRATEGIES
+from simulator.scenarios.recordings.fitted import Fitted
+
+MIN_DIFFERENCE = 0.05
+"""Explanations whose service times differ by less than this fraction lead to the same advice."""
+
+OTHER_COUNT = N_("The log shows {logged} servers, not {given}. Service times were fitted to the servers in the log.")
+OTHER_WORKERS = N_("You entered {given} workers per server, but the log suggests {logged}. Check the number: the service times depend "
+                   "on it.")
+UNSERVED = N_("Requests that failed or reached no server: {unserved:,}. Retried requests: {retried:,}. Failed and retried requests are "
+              "replayed with the service times of others, and those that the proxy answered itself with none. The replay has no faults "
+              "unless you add them.")
+SERVER_FIELD = N_("To settle this, log the upstream server: $upstream_addr in NGINX, %s in HAProxy, %UPSTREAM_HOST% in Envoy.")
+WORKERS_FIELD = N_("To settle this, enter the number of workers per server, or log the application's own processing time, such as "
+                   "$upstream_http_x_runtime in NGINX.")
+CLOCK_FIELD = N_("The timestamps are coarse, so the exact arrival times were sampled. Log them in milliseconds ($msec in NGINX) for "
+                 "narrower intervals.")
+
+_OTHER_STRATEGY = N_("The log does not look like the given strategy. It looks like {strategy}, which was used for the fit.")
+_GUESSED_STRATEGY = N_("The strategy was not given. The log fits {strategy} best; enter the strategy if that is wrong.")
+_WORKERS_FOUND = N_("Workers per server: {workers}, inferred from how requests queue at each server. Enter the number if you know it.")
+_WORKERS_AT_LEAST = N_("The servers show no queueing, so their capacity is unknown. Workers per server: {workers} assumed, from the "
+                       "highest concurrency in the log. Enter the real number before you remove servers or add load.")
+_WORKERS_ASSUMED = N_("One worker per server was assumed. Enter the number of workers per server if it is higher.")
+_SPEEDS = N_("The servers differ in speed: the fastest is {ratio} times as fast as the slowest.")
+_RIVALS = N_("Other setups explain the log about as well, and need {low} % to {high} % of the estimated capacity. {remedy}")
+
+
+def other_strategy(strategy: str) -> Phrase:
+    """The note for a log that contradicts the given strategy and fits `strategy`."""
+    return Phrase(_OTHER_STRATEGY, strategy=Phrase(STRATEGIES[strategy]))
+
+
+def of_servers(fitted: Fitted, queues: bool) -> list[Phrase]:
+    """The notes for a fit in which the server of each request is known."""
+    notes, speeds = _strategy(fitted), [group.speed for group in fitted.groups]
+    if fitted.workers_from != "given":
+        workers = ", ".join(map(str, sorted({group.workers for group in fitted.groups})))
+        notes.append(Phrase(_WORKERS_FOUND if queues else _WORKERS_AT_LEAST, workers=workers))
+    if max(speeds) > min(speeds):
+        notes.append(Phrase(_SPEEDS, ratio=f"{max(speeds) / min(speeds):.2g}"))
+    return notes
+
+
+def of_estimate(fitted: Fitted) -> list[Phrase]:
+    """The notes for a fit to latencies alone."""
+    notes = _strategy(fitted)
+    if fitted.servers_from == "given" and fitted.workers_from != "given":
+        notes.append(Phrase(_WORKERS_ASSUMED))
+    factors = [1.0, *(explanation.work for explanation in fitted.explanations)]
+    if max(factors) - min(factors) > MIN_DIFFERENCE:
+        notes.append(Phrase(_RIVALS, low=f"{100 * min(factors):.0f}", high=f"{100 * max(factors):.0f}", remedy=remedy(fitted)))
+    return notes
+
+
+def remedy(fitted: Fitted) -> Phrase:
+    """What would decide between the explanations of a log."""
+    return Phrase(WORKERS_FIELD if fitted.named else SERVER_FIELD)
+
+
+def _strategy(fitted: Fitted) -> list[Phrase]:
+    if fitted.strategy_from != "guessed" or fitted.strategy not in STRATEGIES:
+        return []
+    return [Phrase(_GUESSED_STRATEGY, strategy=Phrase(STRATEGIES[fitted.strategy]))]
