@@ -90,16 +90,18 @@ def test_the_other_endpoints_name_the_right_one(visitor, url, name):
 
 @pytest.mark.proof
 @pytest.mark.parametrize("name", FILES)
-def test_a_secret_reaches_no_table_file_log_or_task(visitor, name, caplog, monkeypatch, settings, tmp_path, steps):  # noqa: F811
+def test_a_secret_reaches_no_table_file_log_or_task(visitor, name, caplog, monkeypatch, settings, tmp_path, django_capture_on_commit_callbacks):
     settings.FILE_UPLOAD_MAX_MEMORY_SIZE, settings.FILE_UPLOAD_TEMP_DIR, settings.MEDIA_ROOT = 0, str(tmp_path), str(tmp_path)
     caplog.set_level(logging.DEBUG, "django")
     caplog.set_level(logging.DEBUG, "simulator")
-    monkeypatch.setattr(task_queue, "queue", lambda *arguments: steps.append(arguments))
+    tasks = []
+    monkeypatch.setattr(task_queue, "queue", lambda *arguments: tasks.append(arguments))
     assert visitor.post(CONFIG, {"file": file(FILES[name] + '\n"{ [', name), "upstream": "none"}).status_code == 400
     key = created(visitor.post(LOG, {"file": file(access_log(), "access.log"), "proxy_config": file(FILES[name], name)}))["scenario"]
-    comparison = computed(visitor, "/api/comparisons/", {"scenario": key, "lanes": LANES})
+    with django_capture_on_commit_callbacks(execute=True):
+        comparison = computed(visitor, "/api/comparisons/", {"scenario": key, "lanes": LANES})
     pages = [visitor.get(url).content.decode() for url in (f"/scenarios/{key}/", comparison["url"])]
-    assert steps and SECRET not in "".join([database(), caplog.text, repr(steps), json.dumps(comparison), *pages])
+    assert tasks and SECRET not in "".join([database(), caplog.text, repr(tasks), json.dumps(comparison), *pages])
     assert list(tmp_path.iterdir()) == []
 
 
@@ -190,7 +192,7 @@ def test_a_comparison_ends_with_predictions_and_the_lines_to_change(visitor):
 @pytest.mark.proof
 def test_experiments_and_their_reports_end_with_the_lines_to_change(visitor):
     key = with_log(visitor, HAPROXY)["scenario"]
-    strategies = [{"name": "smooth_weighted_round_robin"}, {"name": "weighted_least_connections", "idle_first": True}]
+    strategies = [{"name": "smooth_weighted_round_robin"}, {"name": "least_work_left"}, {"name": "least_connections"}]
     grid, report = experiment(visitor, {"scenario": key, "seeds": 3, "axes": [{"path": "strategy", "values": strategies}]})
     assert "balance leastconn" in added(grid["changes"][0]) and grid["changes"][0]["text"] in report
     sizing, report = experiment(visitor, {"scenario": key, "kind": "sizing", "seeds": 5, "sizing": {"low": 4, "high": 16, "below_ms": 650}})

@@ -12,8 +12,8 @@ from simulator.scenarios.experiments import verdicts
 from simulator.scenarios.experiments.axes import name_of
 from simulator.scenarios.experiments.plan import cell_document, load_axis
 
-MAX_CHOICES = 8
-"""How many of an experiment's configurations are offered."""
+MAX_CHOICES, MAX_CANDIDATES = 8, 40
+"""How many of an experiment's configurations are offered, and among how many of the best."""
 
 Choice = dict[str, object]
 """{"title", "lane" or "cell", "suitable": whether it sustains the load and meets the SLO} and the keys of Changes.document."""
@@ -35,18 +35,21 @@ def comparison_changes(lanes: Sequence[tuple[str, Mapping[str, object] | None]])
 
 
 def experiment_changes(row: Experiment, document: ScenarioDocument, answer: Mapping[str, object] | None) -> list[Choice]:
-    """The best configurations of a finished experiment, best first. Empty without a proxy configuration."""
+    """The best configurations of a finished experiment, best first. Empty without a proxy configuration.
+
+    Those that the proxy cannot express at all, such as a strategy that it lacks, come last.
+    """
     if document.proxy is None or row.unfinished or not answer:
         return []
     sizes = answer.get("sizes")
     ranked = _sized(row, sizes) if isinstance(sizes, list) else _ranked(row, document)
-    found = []
-    for cell, suitable in ranked[:MAX_CHOICES]:
+    found: list[Choice] = []
+    for cell, suitable in ranked[:MAX_CANDIDATES]:
         wanted = cell_document(document, row.plan, tuple(cell.at), cell.servers)
         changes = proxies.lines_to_change(wanted, wanted.config)
         if changes is not None:
             found.append({"title": _title(row, document, cell), "cell": cell.number, "suitable": suitable, **changes.document(said)})
-    return found
+    return sorted(found, key=lambda choice: not (choice["edits"] or choice["exact"]))[:MAX_CHOICES]
 
 
 def _sized(row: Experiment, sizes: list[dict[str, object]]) -> list[tuple[ExperimentCell, bool]]:

@@ -1,5 +1,6 @@
 """Handles uploaded proxy configurations. A file is parsed in a job and never stored: only the options derived from it are."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from io import BytesIO
 from typing import BinaryIO
@@ -82,6 +83,12 @@ def store_proxy_config(file: ProxyFile, base: Scenario | None, who: Who, visibil
     return save_scenario(document, who, visibility=visibility, confirmed=confirmed)
 
 
+def report_for(scenario: Mapping[str, object]) -> dict[str, object]:
+    """The directive report of a scenario that is not saved yet, with all of its warnings."""
+    document = parse(dict(scenario))
+    return dict(proxies.report_of(document, said) or {}) | {"warnings": [said(warning) for warning in scenario_warnings(document)]}
+
+
 def _document(file: ProxyFile, base: dict[str, object] | None) -> dict[str, object]:
     return dict(proxies.apply(file.setup(), base))
 
@@ -91,6 +98,5 @@ def _preview(file: ProxyFile, base: dict[str, object] | None) -> dict[str, objec
     if file.upstream is None and len(upstreams) > 1:
         return {"upstreams": upstreams, "upstream": None, "report": None}
     setup = file.setup()
-    document = parse(dict(proxies.apply(setup, base)))
-    report = dict(proxies.report_of(document, said) or {}) | {"warnings": [said(warning) for warning in scenario_warnings(document)]}
+    report = setup.report(said) if base is None else report_for(proxies.apply(setup, base))
     return {"upstreams": upstreams, "upstream": file.upstream or next(iter(upstreams), None), "report": report}

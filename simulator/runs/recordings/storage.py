@@ -17,7 +17,7 @@ from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import same_owner, usable_by_owner
 from simulator.runs.owners.quota import needs_quota
 from simulator.runs.recordings.fits import fits_of, row_with
-from simulator.runs.recordings.proxy_config import LogSetup
+from simulator.runs.recordings.proxy_config import LogSetup, report_for
 from simulator.runs.shelf import save_scenario
 from simulator.runs.told import kept
 from simulator.importers import logs, proxies
@@ -39,7 +39,9 @@ def preview_recording(file: BinaryIO, filename: str, mapping: dict | None, who: 
                       setup: LogSetup = LogSetup()) -> dict:
     """What `file` holds when read by `mapping` (None: as it seems), as JSON, without keeping it. servers: how many there are today."""
     needs_create(who)
-    return logs.preview(file, filename, mapping, _limits(who), servers, setup.read()[0]).document(gettext)
+    current, proxy = setup.read()
+    found = logs.preview(file, filename, mapping, _limits(who), servers, current)
+    return found.document(gettext) | ({"proxy": report_for(_replay(found.recording, proxy))} if proxy else {})
 
 
 def store_recording(file: BinaryIO, filename: str, mapping: dict | None, name: str, who: Who,
@@ -58,8 +60,7 @@ def store_replay(file: BinaryIO, filename: str, mapping: dict | None, name: str,
     needs_quota(who)
     current, proxy = setup.read()
     read = logs.read(file, name or filename, mapping, _limits(who), servers, current)
-    document = logs.replay(read)
-    document = parse(proxies.apply(proxy, document, read) if proxy else document).document()
+    document = parse(_replay(read, proxy)).document()
     replays = mine(who, Scenario.objects.filter(document__icontains=read.key)).order_by("-created")
     with transaction.atomic():
         known = any(who.made(row) for row in Recording.objects.defer("arrays").filter(key=read.key))
@@ -189,6 +190,11 @@ def _whole_numbers(values, field: str) -> np.ndarray:
         sentence = N_("{field} must be a list of 1 to {rows:,} integers between 0 and {most:,}.")
         raise Mistake(field, Phrase(sentence, field=field, rows=MAX_ROWS, most=MAX_NS))
     return np.asarray(values, np.int64)
+
+
+def _replay(recording: logs.Recording, proxy: proxies.ProxySetup | None) -> dict:
+    """The Scenario that replays `recording`, behind the user's proxy if they gave its configuration."""
+    return proxies.apply(proxy, logs.scenario(recording), recording) if proxy else logs.replay(recording)
 
 
 def _limits(who: Who) -> logs.Limits:

@@ -376,6 +376,7 @@ class PreviewShape(s.Serializer):
     rows = s.IntegerField()
     span_ns = s.IntegerField()
     warnings = s.ListField(child=s.CharField())
+    proxy = ProxyReportShape(required=False)
     send_to = s.CharField(required=False, help_text=N_("If the file is not a request log, the URL to upload it to instead."))
 
 

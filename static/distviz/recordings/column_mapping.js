@@ -58,6 +58,7 @@ export function MappingForm({ look, file, config, titles, strategies, wrong, bus
       change=${(part) => setSetup({ ...setup, ...part })} />
     <${HashKey} mapping=${mapping} wrong=${shared.wrongAt("hash")} pick=${(hash) => change({ hash })} />
     <${Columns} ...${shared} />
+    <${RowConditions} ...${shared} />
     <div class="field"><label for="mapping-name">${t("Name")}</label><input class="input" id="mapping-name" maxlength="200" value=${name} onInput=${(event) => setName(event.target.value)} /></div>
     <button type="submit" class="button primary" disabled=${busy || stale || waiting}>${t("Import")}</button>
     ${waiting && html`<p class="field-help">${t("Choose an upstream above first.")}</p>`}
@@ -114,6 +115,23 @@ function Columns({ look, mapping, change, wrongAt }) {
     ${columnOf("queued", t("Time in the proxy's queue"), none)}
     ${columnOf("client", t("Client address"), none)}
     ${columnOf("key", t("Cache key"), mapping.path ? t("path and query string") : none)}
+  </div></details>`;
+}
+
+/** Mapping.only, one condition per line. It is applied when the field loses the focus. */
+function RowConditions({ mapping, change, wrongAt }) {
+  const [draft, setDraft] = useState(null);
+  const apply = () => {
+    const only = draft.split("\n").map((line) => line.trim()).filter(Boolean);
+    change({ only });
+    setDraft(null);
+  };
+  return html`<details open=${mapping.only?.length > 0 || draft !== null || undefined}><summary>${t("Row conditions")}</summary><div class="field">
+    <textarea class="input mono" id="mapping-only" rows="2" spellcheck=${false} value=${draft ?? (mapping.only ?? []).join("\n")}
+      aria-label=${t("Row conditions")} aria-invalid=${wrongAt("only") ? "true" : undefined} aria-describedby="mapping-only-help"
+      onInput=${(event) => setDraft(event.target.value)} onBlur=${() => draft !== null && apply()}></textarea>
+    ${wrongAt("only") && html`<p class="field-error" role="alert">${wrongAt("only")}</p>`}
+    <p class="field-help" id="mapping-only-help">${t("mapping.only: import only the rows that match every line, column=text or column!=text. * is a wildcard.")}</p>
   </div></details>`;
 }
 

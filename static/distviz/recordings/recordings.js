@@ -56,7 +56,8 @@ function Import({ data }) {
     ${wrong && !atField && html`<p class="note error" role="alert">${wrong.message}</p>`}
     <${Busy} task=${task} />
     ${config && html`<${Guard} key="config" View=${ProxyPanel} title=${t("Proxy configuration")} given=${{
-      config, busy, scenarios: data.scenarios, change: (part) => reading(config.file, (tools) => state.readConfig({ ...config, ...part }, tools)),
+      config: { ...config, report: config.report && (log?.look?.proxy ?? config.report) }, busy, scenarios: data.scenarios,
+      change: (part) => reading(config.file, (tools) => state.readConfig({ ...config, ...part }, tools)),
       create: log ? null : () => guarded(t("Importing {name}", { name: config.file.name }), (tools) => state.importConfig(tools)) }} />`}
     ${log && html`<${Guard} key="log" View=${LogPanel} title=${t("Import settings")} given=${{
       log, config, wrong, busy, titles: data.format_titles, strategies: data.strategies,

@@ -68,8 +68,8 @@ function Setup({ data, form }) {
   };
   return html`<form class="setup-sheet" noValidate onSubmit=${submit}>
     <${ScenarioFields} form=${form} system=${system} scenario=${data.scenario} />
-    ${system.kernel === "traffic" && html`<${SetupWarnings} form=${form} initial=${data.scenario.warnings} url=${data.urls.check} />`}
     <div class="setup-bar">
+      ${system.kernel === "traffic" && html`<${SetupWarnings} form=${form} initial=${data.scenario.warnings} url=${data.urls.check} />`}
       ${tools.refusal && html`<p class="note error" role="alert">${tools.refusal}</p>`}
       <${Busy} task=${tools.task} />
       <div class="setup-do"><${Buttons} ...${{ data, form, does, tools }} save=${() => setSaving(true)} />

@@ -2,11 +2,12 @@
 
 import { html, useEffect, useRef, useState } from "../lib/html.js";
 import { ask } from "../lib/rest.js";
+import { tn } from "../lib/text.js";
 import { Warnings } from "../recordings/reading_note.js";
 
 const DEBOUNCE_MS = 1000;
 
-/** `initial`: the warnings of the saved scenario. `url`: the endpoint that validates a document. */
+/** `initial`: the warnings of the saved scenario. `url`: the endpoint that validates a document. A new warning unfolds the list. */
 export function SetupWarnings({ form, initial, url }) {
   const [warnings, setWarnings] = useState(initial);
   const { config } = form.document.value;
@@ -27,5 +28,8 @@ export function SetupWarnings({ form, initial, url }) {
       request.abort();
     };
   }, [config]);
-  return html`<${Warnings} warnings=${warnings} />`;
+  if (!warnings?.length) return null;
+  const count = tn("{count} warning", "{count} warnings", warnings.length, { count: warnings.length });
+  return html`<details class="setup-warnings" open=${warnings.some((warning) => !initial?.includes(warning))}>
+    <summary><span class="tag unknown">${count}</span></summary><${Warnings} warnings=${warnings} /></details>`;
 }
