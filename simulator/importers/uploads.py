@@ -56,7 +56,7 @@ def _of_traces(file: BinaryIO, name: str) -> tuple[ImportedScenario, tuple[Phras
 
 
 def _of_compose(file: BinaryIO, name: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
-    composition = read_compose(file)
+    composition = read_compose(file, name=name)
     return scenario_of_compose(composition, name), composition.remarks
 
 

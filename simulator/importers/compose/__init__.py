@@ -17,10 +17,10 @@ __all__ = ["Component", "ComponentKind", "Composition", "Link", "kind_of", "read
 Part, PartKind = Component, ComponentKind  # the released names
 
 
-def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None) -> Composition:
-    """Parse a Compose file. `variables` are those of its .env file. Raises Mistake for an invalid file."""
+def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, name: str = "") -> Composition:
+    """Parse the Compose file called `name`. `variables` are those of its .env file. Raises Mistake for an invalid file."""
     remarks: list[Phrase] = []
-    found = services(documents(file), variables or {}, remarks)
+    found = services(documents(file), variables or {}, remarks, name)
     components = tuple(_component(name, service) for name, service in found.items())
     return Composition(components, links(found, {component.name: component.kind for component in components}),
                        tuple(dict.fromkeys(remarks)))
@@ -31,5 +31,6 @@ def _component(name: str, service: Service) -> Component:
     kind = kind_of(image, built="build" in service)
     kind = kind if kind != "service" else kind_by_name(name)
     return Component(name, image, kind, instances(service), cpus(service), memory_bytes(service),
-                     tuple(map(str, profiles)) if isinstance(profiles, list) else (), tuple(map(str, as_mapping(service.get("networks")))),
+                     tuple(map(str, profiles)) if isinstance(profiles, list) and "" not in profiles else (),  # "" is always active
+                     tuple(map(str, as_mapping(service.get("networks")))),
                      kind == "service" and is_monitoring(image or name))

@@ -7,7 +7,7 @@ from simulator.importers.diagram.kinds import ComponentKind
 from simulator.importers.former_names import former_fields
 from simulator.scenarios.mistake import Phrase
 
-Evidence = Literal["depends_on", "links", "environment", "command", "networks"]
+Evidence = Literal["depends_on", "links", "environment", "command", "labels", "networks"]
 
 
 @former_fields(watches="monitoring")
@@ -43,7 +43,7 @@ class Link:
     @property
     def is_call(self) -> bool:
         """Whether `source` has the address of `target`, as opposed to only starting after it or sharing a private network with it."""
-        return not {"links", "environment", "command"}.isdisjoint(self.evidence)
+        return not {"links", "environment", "command", "labels"}.isdisjoint(self.evidence)
 
 
 @former_fields(parts="components")

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 
 from simulator.importers.compose.composition import Evidence, Link
 from simulator.importers.compose.services import Service, as_mapping
-from simulator.importers.diagram.kinds import ComponentKind
+from simulator.importers.diagram.kinds import ComponentKind, kind_of
 
 _HOST = re.compile(
     r"(?P<before>//|@|^|[\s=,;|'\"(\[])(?P<host>[a-z0-9][\w.-]*)(?P<after>:(?=\d|\$|$|[\s,;])|(?=[/\s,;|'\")\]?]|$))", re.I | re.A)
@@ -27,6 +27,8 @@ def links(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind]) -
         for target, evidence in _references(service, hosts):
             if target in services and target != name and evidence not in found.setdefault((name, target), []):
                 found[name, target].append(evidence)
+    for proxy, target in _routed_by_labels(services):
+        found.setdefault((proxy, target), []).append("labels")
     for first, second in _private_pairs(services):
         if (first, second) not in found and (second, first) not in found:
             found[(first, second) if _ORDER.index(kinds[first]) <= _ORDER.index(kinds[second]) else (second, first)] = ["networks"]
@@ -59,6 +61,20 @@ def _references(service: Service, hosts: Mapping[str, str]) -> Iterator[tuple[st
     for command in (service.get("entrypoint"), service.get("command")):
         for target in _addresses(_words(command), hosts, False):
             yield target, "command"
+
+
+def _routed_by_labels(services: Mapping[str, Service]) -> Iterator[tuple[str, str]]:
+    """Pairs of a Traefik proxy and a service whose labels make it route HTTP requests there."""
+    proxies = [name for name, service in services.items()
+               if "traefik" in str(service.get("image")).rpartition("/")[2] and kind_of(str(service.get("image"))) == "proxy"
+               and not re.search(r"auth|cert", str(service.get("image")).rpartition("/")[2])]
+    for name, service in services.items():
+        written = as_mapping(as_mapping(service.get("deploy")).get("labels")) | as_mapping(service.get("labels"))
+        labels = {label.lower(): str(value).lower() for label, value in written.items() if label.lower().startswith("traefik.")}
+        protocols = {label.split(".")[1] for label in labels}
+        routed = "http" in protocols or (labels and not protocols & {"tcp", "udp"})
+        if routed and labels.get("traefik.enable") != "false" and name not in proxies:
+            yield from ((proxy, name) for proxy in proxies)
 
 
 def _words(command: object) -> str:

@@ -1,5 +1,6 @@
 """A YAML loader that measures the expanded node graph while it parses, before any value is constructed."""
 
+import re
 from collections.abc import Callable
 from typing import NamedTuple
 
@@ -13,6 +14,15 @@ MAX_NUMBER_LENGTH = 100
 """A longer number stays a string: converting base 60, or converting back to decimal, takes quadratic time."""
 
 _TAG = "tag:yaml.org,2002:"
+_BLANKS = re.compile(r"[ \t]*")
+
+
+class ReplacingMapping(dict[str, object]):
+    """A mapping tagged `!override`, which replaces an earlier value instead of being merged with it. `!reset` yields an empty one."""
+
+
+class ReplacingList(list[object]):
+    """A list tagged `!override`."""
 
 
 class _Size(NamedTuple):
@@ -31,6 +41,33 @@ class Loader(yaml.SafeLoader):
         self._budget = Budget()
         self._anchored: dict[yaml.Node, _Size] = {}
         self._depth = self._deepest = self._merged = 0
+
+    def scan_to_next_token(self) -> None:
+        """Also skip tabs, unless they indent a line. PyYAML accepts none, but YAML and Compose do."""
+        super().scan_to_next_token()
+        while self.peek() == "\t":
+            length, before = len(self._blanks()), self.pointer
+            while before and self.buffer[before - 1] == " ":
+                before -= 1
+            indents = not before or self.buffer[before - 1] == "\n"
+            if indents and not self.flow_level and self.peek(length) not in "#\n\0":
+                return
+            self.forward(length)
+            super().scan_to_next_token()
+
+    def scan_plain_spaces(self, indent: int, start_mark: yaml.Mark) -> list[str] | None:
+        """The whitespace within or after an unquoted value, which may include tabs."""
+        blanks = self._blanks()
+        if "\t" in blanks:
+            self.forward(len(blanks))
+            if self.peek() != "\n":
+                return [blanks]
+        spaces: list[str] | None = super().scan_plain_spaces(indent, start_mark)
+        return spaces
+
+    def _blanks(self) -> str:
+        found = _BLANKS.match(self.buffer, self.pointer)
+        return found[0] if found else ""
 
     def compose_node(self, parent: yaml.Node | None, index: int) -> yaml.Node:
         """The next node. An alias costs as much as its anchor did."""
@@ -56,6 +93,7 @@ class Loader(yaml.SafeLoader):
         values, characters, deepest = budget.values, budget.characters, self._deepest
         self._depth = self._deepest = self._depth + 1
         self._reach(self._depth)
+        self.anchors.pop(anchor, None)  # a later anchor of the same name replaces the earlier one
         node = super().compose_node(parent, index)
         assert node is not None
         self._depth -= 1
@@ -89,8 +127,11 @@ def _plain(loader: Loader, node: yaml.Node) -> object:
 
 
 def _tagged(loader: Loader, tag: str, node: yaml.Node) -> object:
-    """Handle Compose tags: `!reset` clears a value; `!override` and all others yield the plain value."""
-    return None if tag == "reset" else _plain(loader, node)
+    """Handle Compose tags: `!reset` clears a value; `!override` replaces it; all others yield the plain value."""
+    value = {} if tag == "reset" else _plain(loader, node)
+    if tag not in ("reset", "override"):
+        return value
+    return ReplacingMapping(value) if isinstance(value, dict) else ReplacingList(value) if isinstance(value, list) else value
 
 
 def _converted(loader: Loader, node: yaml.Node) -> object:
@@ -107,5 +148,5 @@ def _converted(loader: Loader, node: yaml.Node) -> object:
 Loader.add_multi_constructor("!", _tagged)
 for _name in ("int", "float", "bool"):
     Loader.add_constructor(_TAG + _name, _converted)
-for _name in ("timestamp", "binary", "set", "omap", "pairs"):
+for _name in ("timestamp", "binary", "set", "omap", "pairs", "value", "merge"):
     Loader.add_constructor(_TAG + _name, _plain)

@@ -1,10 +1,12 @@
 """Resolves the services of a Compose file: merging, `extends` and variable interpolation."""
 
+import posixpath
 import re
 from collections.abc import Mapping
 
 from simulator.engine.words import N_
 from simulator.importers.compose.expansion import Budget
+from simulator.importers.compose.loader import ReplacingList, ReplacingMapping
 from simulator.importers.compose.variables import interpolated
 from simulator.importers.diagram.common import shortened
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -14,20 +16,24 @@ Service = dict[str, object]
 MAX_SERVICES = 99
 _READ = ("image", "build", "deploy", "scale", "cpus", "cpu_count", "cpu_quota", "cpu_period", "mem_limit", "profiles", "depends_on",
          "links", "networks", "hostname", "container_name")
-"""The service keys that are read, besides the environment and the commands."""
+"""The service keys that are read, besides the environment, the labels and the commands."""
 
 _REPLACED = ("command", "entrypoint")
 _MAPPED = ("environment", "depends_on", "networks", "labels")
 _ADDRESS = re.compile(r"(\w+?)_(?:SERVICE_)?(?:ADDR|ADDRESS|HOST|HOSTNAME|URL|URI|ENDPOINT)")
 
 
-def services(documents: list[dict[str, object]], variables: Mapping[str, str], remarks: list[Phrase]) -> dict[str, Service]:
-    """The resolved services by name. Appends a remark for each reference that the file does not resolve."""
+def services(documents: list[dict[str, object]], variables: Mapping[str, str], remarks: list[Phrase],
+             file_name: str = "") -> dict[str, Service]:
+    """The resolved services by name. Appends a remark for each reference that the file, called `file_name`, does not resolve."""
     declared: dict[str, Service] = {}
     values = Budget()
     for document in documents:
         for name, service in _declared(document).items():
-            declared[str(name)] = merged(declared.get(str(name), {}), _mapping(service), values)
+            earlier = {} if isinstance(service, ReplacingMapping) else declared.get(str(name), {})
+            declared[str(name)] = merged(earlier, _mapping(service), values)
+            if isinstance(service, ReplacingMapping) and not service:
+                del declared[str(name)]
         if isinstance(others := document.get("include"), list):
             names = ", ".join(entry if isinstance(entry, str) else str(_mapping(entry).get("path")) for entry in others)
             remarks.append(Phrase(N_("The file includes other files that were not uploaded: {names}."), names=shortened(names)))
@@ -36,8 +42,11 @@ def services(documents: list[dict[str, object]], variables: Mapping[str, str], r
     if len(declared) > MAX_SERVICES:
         sentence = N_("The file defines {count:,} services, but a diagram is limited to {most:,} components.")
         raise Mistake("file", Phrase(sentence, count=len(declared), most=MAX_SERVICES), status=413)
-    resolver = _ExtendsResolver(declared, remarks, values)
+    resolver = _ExtendsResolver(declared, remarks, values, file_name)
     found = {name: resolver.service(name) for name in declared}
+    if with_files := [name for name, service in found.items() if service.get("env_file")]:
+        sentence = N_("These services have an env_file that was not uploaded, so calls to addresses in it are missing: {names}.")
+        remarks.append(Phrase(sentence, names=shortened(", ".join(with_files))))
     interpolator = _Interpolator(variables, found, values)
     found = {name: interpolator.service(service) for name, service in found.items()}
     if interpolator.unset:
@@ -51,7 +60,9 @@ def merged(base: Service, over: Service, values: Budget) -> Service:
     values.take(len(base) + len(over))
     result = dict(base)
     for name, value in over.items():
-        if name in _MAPPED:
+        if isinstance(value, (ReplacingMapping, ReplacingList)):
+            result[name] = value
+        elif name in _MAPPED:
             result[name] = merged(as_mapping(base.get(name)), as_mapping(value), values)
         else:
             result[name] = value if name in _REPLACED or name not in base else _merged_value(base[name], value, values)
@@ -88,14 +99,16 @@ def _declared(document: dict[str, object]) -> dict[str, object]:
 def _no_compose_file(documents: list[dict[str, object]]) -> Mistake:
     if any("apiVersion" in document and "kind" in document for document in documents):
         return Mistake("file", N_("This is a Kubernetes manifest. Upload a Compose file instead."))
+    if any(document.get("include") for document in documents):
+        return Mistake("file", N_("This Compose file only includes other files. Upload the output of docker compose config instead."))
     return Mistake("file", N_("This is not a Compose file: it defines no services."))
 
 
 class _ExtendsResolver:
     """Resolves `extends`, each service once, and counts every service with all that it inherits."""
 
-    def __init__(self, declared: dict[str, Service], remarks: list[Phrase], values: Budget):
-        self.declared, self.remarks, self.values = declared, remarks, values
+    def __init__(self, declared: dict[str, Service], remarks: list[Phrase], values: Budget, file_name: str):
+        self.declared, self.remarks, self.values, self.file_name = declared, remarks, values, file_name
         self.resolved: dict[str, Service] = {}
 
     def service(self, name: str, heirs: tuple[str, ...] = ()) -> Service:
@@ -114,7 +127,8 @@ class _ExtendsResolver:
         if not extends:
             return service
         file, base = (extends.get("file"), str(extends.get("service", ""))) if isinstance(extends, dict) else (None, str(extends))
-        if file:
+        is_this_file = re.sub(r"\.ya?ml$", "", posixpath.normpath(str(file))) == re.sub(r"\.ya?ml$", "", self.file_name)
+        if file and not (is_this_file and base in self.declared and base != name):
             sentence = N_("{name} extends a service in {file}, which was not uploaded.")
             self.remarks.append(Phrase(sentence, name=shown, file=shortened(str(file))))
             return service
@@ -137,7 +151,8 @@ class _Interpolator:
         found: Service = {name: self.interpolate(service[name]) for name in _REPLACED if name in service}
         environment = as_mapping(service.get("environment"))  # a name without a value inherits the host's variable
         found["environment"] = self.interpolate({name: f"${{{name}}}" if value is None else value for name, value in environment.items()})
-        self.unset = known  # undefined variables in the environment and commands are not reported
+        found["labels"] = self.interpolate(as_mapping(service.get("labels")))
+        self.unset = known  # undefined variables in the environment, labels and commands are not reported
         return found | {name: self.interpolate(service[name]) for name in _READ if name in service}
 
     def interpolate(self, value: object) -> object:

@@ -12,7 +12,7 @@ from simulator.importers.traces.span import Peer, SpanKind
 _FAILED = ("error", "otel.status_code", "status.code")
 _STATUS = ("http.status_code", "http.response.status_code")
 _ROUTE = ("http.route", "http.target", "url.path", "http.path", "http.url", "url.full")
-_NAMED = ("peer.service", "server.address", "net.peer.name", "http.url", "url.full", "peer.hostname")
+_NAMED = ("service.peer.name", "peer.service", "server.address", "net.peer.name", "http.url", "url.full", "peer.hostname")
 _SYSTEMS: dict[str, ComponentKind] = {"db.system.name": "store", "db.system": "store", "db.type": "store", "messaging.system": "queue"}
 _OTHERS = ("service.name", "span.kind", "lc", "sa", "ca", "ma")
 
