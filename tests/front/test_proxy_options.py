@@ -44,7 +44,7 @@ def test_a_preset_replaces_the_one_before(shown, first, second):  # noqa: F811
     for key in (first, second):
         page.locator("#preset").select_option(key)
         expect(page.locator("#preset")).to_have_value(key)
-    expect(page.locator(".preset-validation .tag")).to_have_text("validated" if second == "nginx" else "not validated")
+    expect(page.locator(".preset-validation")).to_contain_text("Measured against NGINX" if second == "nginx" else "Not validated")
     preset = next(preset for preset in system["presets"] if preset["key"] == second)
     assert submitted(page, asked) == Config.model_validate(pages.document()["config"] | preset["config"])
 
@@ -62,5 +62,5 @@ def test_the_length_of_the_proxy_queue_is_that_of_the_latest_sample(page, site):
       const { pendingAt } = await import("/static/distviz/trace/balancers.js");
       const segment = (balancers, pending) => ({ from_ns: 0, keyframe: { balancers }, tables: { samples: { t_ns: [10, 20], pending } } });
       const two = [{ pending: 1 }, { pending: 2 }];
-      return [pendingAt(segment([{}]), 5), pendingAt(segment(two), 15), ...[0, 15, 20].map((at) => pendingAt(segment(two, [7, 9]), at))];
-    }""") == [None, *({"count": count, "exact": exact} for count, exact in ((3, False), (3, True), (7, False), (9, True)))]
+      return [pendingAt(segment(two), 15), ...[0, 15, 20].map((at) => pendingAt(segment(two, [7, 9]), at))];
+    }""") == [None, *({"count": count, "exact": exact} for count, exact in ((3, True), (7, False), (9, True)))]

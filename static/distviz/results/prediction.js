@@ -20,7 +20,7 @@ export function Predictions({ lanes }) {
       <p>${lanes.length > 1 && html`<b>${row.title}</b> `}
         <span class="tag ${row.trusted ? "ok" : "unknown"}">${row.trusted ? t("can be trusted") : t("only an indication")}</span></p>
       <dl>${FIGURES.map(([key, name, say]) => row[key] && html`<div key=${key}><dt>${name()}</dt><dd>${say(row[key].value)}</dd>
-        <dd class="interval">${t("{least} to {most}", { least: say(row[key].low), most: say(row[key].high) })}</dd></div>`)}</dl>
+        ${row[key].high > 0 && html`<dd class="interval">${t("{least} to {most}", { least: say(row[key].low), most: say(row[key].high) })}</dd>`}</div>`)}</dl>
     </div>`)}
     ${notes.length > 0 && html`<ul class="prediction-notes">${notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>`}
   </section>`;

@@ -40,8 +40,7 @@ function withoutOptional(value, covered, raw, root) {
 function Validation({ preset, url }) {
   if (!preset?.validation) return null;
   const { validated, sentence } = preset.validation;
-  return html`<p class="field-help preset-validation">
-    <span class="tag ${validated ? "ok" : "unknown"}">${validated ? t("validated") : t("not validated")}</span> ${sentence}
+  return html`<p class="note ${validated ? "info" : "warning"} preset-validation">${sentence}
     ${validated && url && html` <a href="${url}#validation">${t("Measured error")}</a>`}</p>`;
 }
 

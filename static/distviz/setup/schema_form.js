@@ -105,7 +105,8 @@ function Rows({ form, node, path }) {
   const simple = columns.filter((column) => !isGroup(column.node)).filter(fitsInRow);
   const more = columns.filter((column) => !simple.includes(column));
   const rare = more.filter((column) => !isGroup(column.node));
-  const titles = [...more.filter((column) => isGroup(column.node)), ...rare].map((column) => column.node.title).join(t(", "));
+  const titles = [...more.filter((column) => isGroup(column.node)), ...rare.slice(0, 2)].map((column) => column.node.title).join(t(", "))
+    + (rare.length > 2 ? "…" : "");
   const id = idOf(path);
   const says = words(path, node);
   const add = () => {

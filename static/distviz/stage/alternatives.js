@@ -13,7 +13,7 @@ export function alternatives(desk) {
   const withoutBug = config.faulty && config.faulty !== "none" ? [{ title: t("Without the bug"), config: { faulty: "none" } }] : [];
   if (!suggested && desk.system.kernel === "actors") return withoutBug; // its first option may be irrelevant
   const others = lanes.filter((lane) => !isSubset(lane.config, config));
-  return [...withoutBug, ...(suggested ? others.reverse() : others)]; // a scenario lists its best lane last
+  return [...withoutBug, ...(suggested && !desk.trial.document.proxy ? others.reverse() : others)]; // a written scenario lists its best lane last
 }
 
 /** Starts the comparison and navigates to it. */

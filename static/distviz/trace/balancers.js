@@ -44,14 +44,13 @@ function count({ sent_ns: sent, at_balancer: at, back, done, balancer }, t_ns, c
 }
 
 /** {count, exact}: the requests that wait in the balancers' own queues at t; null if they have none. The count is that of the latest
- *  sample or, where the samples lack it, of the keyframe. */
+ *  sample or, before the first, of the keyframe. */
 export function pendingAt(segment, t_ns) {
-  const balancers = segment?.keyframe.balancers ?? ONE;
-  if (balancers[0].pending === undefined) return null;
   const { t_ns: times, pending } = segment.tables.samples;
-  const row = pending ? times.findLastIndex((time) => time <= t_ns) : -1;
+  if (!pending) return null;
+  const row = times.findLastIndex((time) => time <= t_ns);
   if (row >= 0) return { count: pending[row], exact: times[row] === t_ns };
-  return { count: balancers.reduce((sum, balancer) => sum + balancer.pending, 0), exact: segment.from_ns === t_ns };
+  return { count: segment.keyframe.balancers.reduce((sum, balancer) => sum + balancer.pending, 0), exact: segment.from_ns === t_ns };
 }
 
 /** {share, from_ns, until_ns}: of what was looked up in the cache of balancer `index` the share that was there, in the window of t;

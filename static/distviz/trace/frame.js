@@ -1,6 +1,6 @@
 // The state of a Run at time t, folded from the Segment that covers it. The picture is a function of (trace, t).
 
-import { balancersAt } from "./balancers.js";
+import { balancersAt, pendingAt } from "./balancers.js";
 import { serversAt } from "./servers.js";
 import { occupancy, tallied } from "./tally.js";
 
@@ -8,7 +8,7 @@ import { occupancy, tallied } from "./tally.js";
  *  {t_ns, number, from_ns, until_ns, servers: [{id, state, slow, speed, slots, queue_limit, known_down}],
  *   balancers: see `balancersAt`,
  *   queue, busy, in_flight: whole numbers per server, counted from the requests or else interpolated between samples,
- *   in_system, queued, busy_total, totals: {sent, ok, failed}, rate_per_s, rate_factor,
+ *   pending: see `pendingAt`, in_system, queued (at servers and balancers), busy_total, totals: {sent, ok, failed}, rate_per_s, rate_factor,
  *   exact: whether totals and in_system are those of this very moment, steady: whether queue, busy and their sums queued and busy_total are}. */
 export function frame(trace, t_ns) {
   const number = trace.shownAt(t_ns);
@@ -21,13 +21,14 @@ export function frame(trace, t_ns) {
   const counted = occupancy(segment, requests, t_ns, servers);
   const [queue, busy] = ["queue", "busy"].map((name) => emptied(counted?.[name] ?? level(name), servers));
   const sum = (counts) => counts.reduce((all, count) => all + count, 0);
+  const pending = pendingAt(segment, t_ns);
   const { totals, exact } = tallied(segment, requests, t_ns, place);
   return {
     t_ns, number, from_ns: segment.from_ns, until_ns: segment.until_ns, servers, balancers: balancersAt(segment, t_ns),
     queue, busy, in_flight: level("in_flight"),
     in_system: totals.sent - totals.ok - totals.failed,
-    queued: sum(queue), busy_total: sum(busy),
-    totals, exact, steady: counted !== null || isSample(place),
+    pending, queued: sum(queue) + (pending?.count ?? 0), busy_total: sum(busy),
+    totals, exact, steady: (counted !== null && !pending?.count) || isSample(place),
     rate_per_s: rateUpTo(trace, segment, place.current),
     rate_factor: rateAt(segment, t_ns),
   };

@@ -141,7 +141,7 @@ export class Series {
       this.sent[place] = samples.sent[row];
       this.ok[place] = samples.ok[row];
       this.failed[place] = samples.failed[row];
-      this.queued[place] = samples.queued[row];
+      this.queued[place] = samples.queued[row] + (samples.pending?.[row] ?? 0);
       this.p50[place] = samples.p50_ms[row];
       this.p90[place] = samples.p90_ms[row];
       this.p99[place] = samples.p99_ms[row];

@@ -65,7 +65,8 @@ function backlog(store, { t_ns, servers, queue, queued }) {
     if (!found) return { depth: 0, queued: 0 };
     const { row, samples, servers: columns } = found;
     const width = columns.queue.length / samples.t_ns.length;
-    return { depth: depth(columns.queue.subarray(row * width, (row + 1) * width), samples.queued[row]), queued: samples.queued[row] };
+    const all = samples.queued[row] + (samples.pending?.[row] ?? 0);
+    return { depth: depth(columns.queue.subarray(row * width, (row + 1) * width), all), queued: all };
   };
   const window_ns = windowOf(store);
   const long = latched(store, t_ns, (at_ns) => switched(Math.min(past(at_ns).depth, past(at_ns - window_ns / 2).depth) >= 1 || past(at_ns).depth >= 3, past(at_ns).depth < 0.5));

@@ -6,7 +6,7 @@ import { frontAt } from "../layouts/tiers.js";
 import { carriedText, drawBalancer, frontCondition } from "../marks/balancer.js";
 import { drawHub } from "../marks/hub.js";
 import { strategyTitle } from "../marks/strategy.js";
-import { carried, hitsAround, pendingAt } from "../../../trace/balancers.js";
+import { carried, hitsAround } from "../../../trace/balancers.js";
 
 /** What the picture tells of each balancer: [{balancer, carried: requests or null, exact, hits: share or null}]. */
 export function frontsOf(store, { t_ns, balancers }) {
@@ -20,14 +20,13 @@ export function frontsOf(store, { t_ns, balancers }) {
 export function drawHubs(context, layout, shown, { store, run, selection, hovered }, theme) {
   const fronts = frontsOf(store, shown);
   const only = layout.front ? null : fronts[0];
-  const pending = run?.config?.queue ? pendingAt(store.segment(shown.number), shown.t_ns) : null;
   const marked = (id) => ({ selected: selection === id, hovered: hovered === id });
   put(context, layout.clients, { ...clientsHub(shown), ...marked("clients") }, theme);
   if (only) {
-    put(context, layout.balancer, { ...onlyHub(shown, run, only, pending), ...marked(only.balancer.id) }, theme);
+    put(context, layout.balancer, { ...onlyHub(shown, run, only), ...marked(only.balancer.id) }, theme);
     return fronts;
   }
-  put(context, layout.balancer, { ...allHub(shown, run, pending), ...marked("balancer") }, theme);
+  put(context, layout.balancer, { ...allHub(shown, run), ...marked("balancer") }, theme);
   const most = Math.max(8, ...fronts.map((front) => front.carried ?? 0));
   const { level, stepX, stepY, width, height } = layout.front;
   const reach = Math.min(2, (stepX - width) / 2, (stepY - height) / 2);
@@ -56,29 +55,29 @@ function clientsHub({ totals, exact, rate_per_s: rate, rate_factor: factor }) {
   };
 }
 
-function allHub(shown, run, pending) {
+function allHub(shown, run) {
   const { balancers } = shown;
   const down = balancers.filter(({ state }) => state === "down").length;
   const under = down ? t("{count} crashed", { count: number(down) }) : strategyTitle(run);
-  return { title: t("{count} balancers", { count: number(balancers.length) }), under, rows: rowsOf(shown, pending).slice(0, 2) };
+  return { title: t("{count} balancers", { count: number(balancers.length) }), under, rows: rowsOf(shown).slice(0, 2) };
 }
 
 /** The only balancer: what it has of its own (cores, a cache) comes under what an ideal one has. */
-function onlyHub(shown, run, front, pending) {
+function onlyHub(shown, run, front) {
   const { balancer, hits } = front;
   const down = balancer.state === "down";
   const own = [];
   const condition = down && run.config?.balancers?.kind?.standby ? t("crashed, failing over") : frontCondition(balancer);
   if (balancer.cores) own.push(fact(t("busy cores"), t("{busy} of {cores}", { busy: number(balancer.busy_cores), cores: number(balancer.cores) })));
   if (hits !== null) own.push(fact(t("from cache"), percent(hits)));
-  const rows = rowsOf(shown, pending).slice(0, own.length ? 2 : 3);
+  const rows = rowsOf(shown).slice(0, own.length ? 2 : 3);
   return { title: t("Balancer"), under: down ? condition : strategyTitle(run), down, rows: [...rows, ...own] };
 }
 
 /** With a queue in the proxy (`pending`), its length comes first: that is where most requests wait. */
-function rowsOf({ in_system, queued, busy_total: busy, exact, steady }, pending) {
+function rowsOf({ in_system, queued, busy_total: busy, exact, steady, pending }) {
   const waiting = pending && [
-    counter(t("proxy queue"), pending.count, "", pending.exact), { ...counter(t("server queues"), queued, "", steady), minor: true }];
+    counter(t("proxy queue"), pending.count, "", pending.exact), { ...counter(t("server queues"), queued - pending.count, "", steady), minor: true }];
   return [
     counter(t("in system"), in_system, "", exact),
     ...(waiting || [counter(t("queued"), queued, "", steady)]),
