@@ -6,7 +6,7 @@ from typing import Generic, TypedDict
 
 from simulator.engine.words import N_
 from simulator.importers.proxies.comparison import behaviour, fates, flat, servers_of
-from simulator.importers.proxies.derivation import Derived, nested
+from simulator.importers.proxies.derivation import Derived, name_of, nested
 from simulator.importers.proxies.plan import Edit, Goal, Plan
 from simulator.importers.proxies.products import PRODUCTS, Product
 from simulator.importers.proxies.report import Text
@@ -87,7 +87,8 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
         edits = sorted(product.edits(plan), key=lambda edit: (edit.line is None, edit.file, edit.line))
         differences = _differences(origin, plan, goal, has_strategy)
     except Mistake:  # the field was edited by hand
-        return Changes(origin.product, (), (Phrase(N_("The scenario's record of the configuration is not valid. Read the file again.")),), False)
+        invalid = N_("The scenario's record of the configuration is not valid. Read the file again.")
+        return Changes(origin.product, (), (Phrase(invalid),), False)
     notes = [*differences, *plan.notes, *_reminders(plan, goal, has_file)]
     return Changes(origin.product, tuple(edits), tuple(dict.fromkeys(notes if notes or edits else [Phrase(NOTHING)])), not differences)
 
@@ -136,9 +137,8 @@ def _differences(origin: ProxyOrigin, plan: Plan, goal: Goal, has_strategy: bool
         paths.remove("strategy")
         sentence = (N_("{product} has no strategy like {strategy}, so the strategy is not changed.") if not has_strategy else
                     N_("{product} has no exact equivalent of {strategy} here. The lines give {directive}, which is simulated as {actual}."))
-        strategy = result.options["strategy"]
         notes.append(Phrase(sentence, product=product.name, strategy=goal.wanted.strategy.name, directive=result.strategy,
-                            actual=str(strategy["name"]) if isinstance(strategy, dict) else ""))
+                            actual=name_of(result.options["strategy"])))
     if "servers.count" in paths:
         paths = [path for path in paths if path == "servers.count" or not path.startswith("servers.")]
     switched = {path.partition(".")[0] for path in paths if (path in wanted) != (path in after)}

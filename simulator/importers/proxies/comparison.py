@@ -6,6 +6,7 @@ from math import lcm
 from simulator.importers.proxies.derivation import Server
 from simulator.importers.proxies.scenario import BALANCER_SIDE
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.config.presets import NEVER_MS
 
 _SWITCHES = {"health": "on", "outliers": "on", "queue": "on", "slow_start": "window_ms", "rate_limit": "rate_per_s", "hedging": "after_ms"}
 """Groups of options that do nothing unless one of them is set."""
@@ -51,7 +52,8 @@ def behaviour(config: Config) -> dict[str, object]:
         elif name not in _SWITCHES or getattr(value, _SWITCHES[name]):
             found |= {f"{name}.{option}": getattr(value, option) for option in type(value).model_fields}
     found["retries.retry_on"] = sorted(config.retries.retry_on)
-    idle = ["balancers.placement"] * (config.balancers.count == 1) + ["detection_ms"] * config.health.on
+    idle = ["balancers.placement"] * (config.balancers.count == 1)
+    found["detection_ms"] = None if config.health.on or config.detection_ms == NEVER_MS else config.detection_ms
     idle += [path for path in found if path.startswith("retries.") and not config.retries.retries and path != "retries.try_timeout_ms"]
     return {path: value for path, value in found.items() if path not in idle}
 

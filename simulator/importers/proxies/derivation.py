@@ -33,6 +33,11 @@ class Server(NamedTuple):
     fail_timeout_ms: float | None = None
     unchecked: bool = False
 
+    @property
+    def is_active(self) -> bool:
+        """Whether it gets requests while all servers are healthy."""
+        return not self.backup and not self.disabled
+
 
 class Range(NamedTuple):
     """How a value is parsed, and the bounds of the option that it sets."""
@@ -158,9 +163,14 @@ def assignments(words: Iterable[str]) -> dict[str, str]:
     return {name: value for name, _, value in (word.partition("=") for word in words)}
 
 
+def name_of(strategy: JsonValue) -> str:
+    """The name of a strategy."""
+    return str(strategy.get("name")) if isinstance(strategy, dict) else ""
+
+
 def first_choice(strategy: JsonValue) -> str:
     """The rule of sticky sessions that is closest to `strategy`."""
-    name = str(strategy.get("name")) if isinstance(strategy, dict) else ""
+    name = name_of(strategy)
     return "round_robin" if "round_robin" in name else "least_connections" if "least" in name else "random"
 
 

@@ -45,9 +45,10 @@ REASONS = {
     "per_connection": Reason("approximated", N_("The proxy balances connections; each request is simulated as one connection.")),
     "conditions": Reason("approximated", N_("Sets retries.retry_on. Conditions that never occur in the simulation have no effect, and "
                                             "all requests count as idempotent.")),
-    "rate_delay": Reason("approximated", N_("Requests above the rate are admitted at once while the burst lasts; NGINX delays them."), True),
+    "rate_delay": Reason("approximated", N_("Requests above the rate are admitted at once while the burst lasts; NGINX delays them."),
+                        True),
     "host_name": Reason("approximated", N_("A host name counts as one server, although it may resolve to several addresses.")),
-    "discovered": Reason("approximated", N_("The servers are discovered at run time, so those of the scenario are used."), True),
+    "discovered": Reason("approximated", N_("The file does not list the servers, so those of the scenario are used."), True),
     "variable_target": Reason("approximated", N_("The target depends on a variable; all requests are sent to the selected upstream.")),
     "first_branch": Reason("approximated", N_("Conditions are not evaluated: the first branch is assumed to apply."), True),
     "sticky": Reason("approximated", N_("Simulated as sticky sessions; weights do not affect a client's first request.")),
@@ -57,6 +58,8 @@ REASONS = {
                                               "the capacity of the scenario's last server."), True),
     "fewer_servers": Reason("approximated", N_("The file has {file} servers and the scenario {scenario}. The scenario's remaining "
                                                "servers are removed."), True),
+    "inactive_servers": Reason("approximated", N_("The scenario has only the active servers. Each backup or disabled server gets the "
+                                                  "capacity of its neighbour.")),
     "example_traffic": Reason("approximated", N_("No scenario or log was given, so traffic and server capacities are examples: 100 ms "
                                                  "per request at 70 % load."), True),
     "no_clients": Reason("approximated", N_("In this scenario each request comes from a new client, so hashing picks servers at "

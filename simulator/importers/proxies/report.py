@@ -69,7 +69,8 @@ def warnings_in(findings: Sequence[Finding]) -> list[Phrase]:
         warnings.append(Phrase(N_("{place}, {directive}: {note}"), place=place_of(found.file, found.lines[0]), directive=found.directive,
                                note=note) if found.lines else note)
     if len(warnings) > MAX_WARNINGS:
-        warnings[MAX_WARNINGS - 1:] = [Phrase(N_("The configuration report has {count} more warnings."), count=len(warnings) - MAX_WARNINGS + 1)]
+        warnings[MAX_WARNINGS - 1:] = [Phrase(N_("The configuration report has {count} more warnings."),
+                                              count=len(warnings) - MAX_WARNINGS + 1)]
     return warnings
 
 
@@ -96,9 +97,8 @@ def report_text(report: Report[str]) -> list[str]:
     """The report as lines for a terminal."""
     def place(row: Row[str]) -> str:
         lines = row["lines"]
-        span = "-" if not lines else str(lines[0]) if len(lines) == 1 else f"{lines[0]}..{lines[-1]}"
+        span = "-" if not lines else str(lines[0]) if len(lines) == 1 else f"{lines[0]}..{lines[-1]} (x{len(lines)})"
         return f"{row['file']}:{span}" if row["file"] else span
 
     width = max((len(place(row)) for row in report["directives"]), default=0)
-    return [f"{place(row):>{width}}  {row['status']:<12}  {row['directive']}{' (x' + str(len(row['lines'])) + ')' if row['lines'][1:] else ''}"
-            f"  # {row['note']}" for row in report["directives"]]
+    return [f"{place(row):>{width}}  {row['status']:<12}  {row['directive']}  # {row['note']}" for row in report["directives"]]

@@ -3,12 +3,12 @@
 import json
 import re
 from collections.abc import Mapping
-from itertools import groupby
+from itertools import accumulate, groupby
 
 from pydantic import JsonValue
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.derivation import Derived, Json, Server, first_choice, nested
+from simulator.importers.proxies.derivation import Derived, Json, Server, first_choice, name_of, nested
 from simulator.importers.proxies.products import PRODUCTS
 from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.setup import ProxySetup
@@ -17,7 +17,7 @@ from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Finding
 from simulator.scenarios.recordings.recording import Recording
-from simulator.systems.load_balancer.config import Config, ServerGroup
+from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.strategies import strategies
 
@@ -44,7 +44,7 @@ def apply(setup: ProxySetup, scenario: Mapping[str, object] | None, recording: R
     derived = setup.derive(old.sources.population)
     findings = [finding("traffic", "example_traffic")] if scenario is None else []
     config: Json = {name: value for name, value in document.config.items() if name not in BALANCER_SIDE} | nested(derived.options)
-    config["servers"] = _groups(old, derived.servers, findings)
+    config["servers"] = _groups(old, derived.servers, bool(document.actions), findings)
     config["timeout_ms"] = _timeout(document, old, derived)
     config["zones"] = old.zones.model_dump() | {"routing": "any"}
     _fit_traffic(config, old, derived, recording, findings)
@@ -66,7 +66,7 @@ def config_of(options: Mapping[str, object]) -> Config:
 def _example(setup: ProxySetup) -> Json:
     """Capacities are taken to be in proportion to the weights, so that a weighted upstream is evenly loaded."""
     servers = setup.derive().servers or [Server()] * EXAMPLE_SERVERS
-    active = [server for server in servers if not server.backup and not server.disabled] or servers
+    active = [server for server in servers if server.is_active] or servers
     mean_weight = sum(server.weight for server in active) / len(active)
     groups: list[JsonValue] = [{"count": len(list(run)), "speed": min(max(round(weight / mean_weight, 4), 0.001), 1000)}
                                for weight, run in groupby(server.weight for server in servers)]
@@ -85,12 +85,20 @@ def _check_groups(count: int) -> None:
         raise Mistake("file", Phrase(sentence, count=count, most=_MAX_GROUPS), status=413)
 
 
-def _groups(old: Config, servers: list[Server], findings: list[Finding]) -> list[JsonValue]:
-    """Servers are matched in order. Groups of the scenario stay apart where slowdowns or request classes depend on them."""
+def _groups(old: Config, servers: list[Server], has_actions: bool, findings: list[Finding]) -> list[JsonValue]:
+    """Servers are matched in order. Groups of the scenario stay apart where slowdowns or request classes depend on them.
+
+    A log does not show backup and disabled servers, so its scenario is matched with the active ones if their number fits.
+    """
     has_routing = any(request_class.group for request_class in old.classes)
     machines = [(json.dumps(group.model_dump(mode="json", exclude={"count", *Server._fields})),
-                 index if has_routing or group.slowness.every_s else -1) for index, group in enumerate(old.servers) for _ in range(group.count)]
+                 index if has_routing or group.slowness.every_s else -1)
+                for index, group in enumerate(old.servers) for _ in range(group.count)]
     servers = servers or [Server()] * len(machines)
+    places = list(accumulate((server.is_active for server in servers), initial=-1))[1:]
+    if len(servers) > len(machines) == places[-1] + 1 and not has_actions:
+        findings.append(finding("servers", "inactive_servers"))
+        machines = [machines[max(place, 0)] for place in places]
     if len(servers) != len(machines):
         reason = "more_servers" if len(servers) > len(machines) else "fewer_servers"
         findings.append(finding("servers", reason, file=len(servers), scenario=len(machines)))
@@ -119,18 +127,18 @@ def _fit_traffic(config: Json, old: Config, derived: Derived, recording: Recordi
     is_replay = old.arrivals.law == "recorded"
     has_keys = derived.hash is not None and recording is not None and recording.hashed is not None
     config["recorded_sources"] = is_replay and (has_keys or derived.hash in _PATH_HASHES or bool(config.get("recorded_sources")))
-    strategy, retries = config["strategy"], config.get("retries")
-    name = str(strategy["name"]) if isinstance(strategy, dict) else ""
+    name = name_of(config["strategy"])
     if ("hash" in name or name == "maglev") and not config["recorded_sources"] and not old.sources.population:
         findings.append(finding("sources.population", "no_clients"))
     if old.retries.retrier == "client" and old.retries.retries:
         findings.append(finding("retries.retrier", "client_retries"))
-    if old.fan_out > 1 and isinstance(retries, dict):
+    if old.fan_out > 1 and "retries" in config:
         findings.append(finding("fan_out", "fan_out"))
         config["retries"] = {}
     if any(request_class.group for request_class in old.classes):
         groups = config["servers"] if isinstance(config["servers"], list) else []
-        if strategies()[name].build or [ServerGroup.model_validate(group).count for group in groups] != [group.count for group in old.servers]:
+        sizes = [group["count"] for group in groups if isinstance(group, dict)]
+        if strategies()[name].build or sizes != [group.count for group in old.servers]:
             findings.append(finding("classes", "groups_dropped"))
             config["classes"] = [request_class.model_dump(mode="json") | {"group": None} for request_class in old.classes]
 
@@ -166,5 +174,6 @@ def _lanes(setup: ProxySetup, derived: Derived, config: Config) -> list[JsonValu
         if whole not in lanes.values() and title not in lanes and not is_refused:
             lanes[title] = whole
     titles: list[JsonValue] = [{"en": f"{derived.strategy} (current)", "zh-hans": f"{derived.strategy}（当前）"}, *list(lanes)[1:]]
-    compare: list[JsonValue] = [{"title": title, "config": {"strategy": strategy}} for title, strategy in zip(titles, lanes.values(), strict=True)]
+    compare: list[JsonValue] = [{"title": title, "config": {"strategy": strategy}}
+                                for title, strategy in zip(titles, lanes.values(), strict=True)]
     return compare[:MAX_LANES]

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.derivation import Derived, Json
+from simulator.importers.proxies.derivation import Derived, Json, name_of
 from simulator.importers.proxies.nginx.selection import server_hash
 from simulator.importers.proxies.products import PRODUCTS, Configuration
 from simulator.importers.proxies.report import Report, Text, condensed, report_on, warnings_in
@@ -55,11 +55,9 @@ class ProxySetup:
     def current(self) -> CurrentSetup:
         """What the configuration says about the setup that wrote a log: the servers that get requests while all are healthy."""
         derived = self.derive()
-        servers = list(zip(derived.servers, self.selection.logged_as, strict=True))
-        strategy = derived.options["strategy"]
-        return CurrentSetup(servers=len(servers) or None, strategy=str(strategy["name"]) if isinstance(strategy, dict) else None,
-                            weights=tuple(0.0 if server.backup or server.disabled else float(server.weight) for server, _ in servers),
-                            addresses=tuple(address for _, address in servers), hash=derived.hash)
+        active = [(server, address) for server, address in zip(derived.servers, self.selection.logged_as, strict=True) if server.is_active]
+        return CurrentSetup(servers=len(active) or None, strategy=name_of(derived.options["strategy"]), hash=derived.hash,
+                            weights=tuple(float(server.weight) for server, _ in active), addresses=tuple(address for _, address in active))
 
 
 def read(file: BinaryIO, filename: str, upstream: str | None = None, include_root: Path | None = None) -> ProxySetup:
@@ -69,10 +67,7 @@ def read(file: BinaryIO, filename: str, upstream: str | None = None, include_roo
     The product is recognised by the content, not by `filename`.
     """
     product, configuration = _parsed(file, include_root)
-    setup = ProxySetup(product, configuration.select(upstream))
-    if product != "envoy" and not setup.selection.addresses:
-        raise Mistake("file", N_("The upstream has no servers. If they are in an included file, use the output of nginx -T."))
-    return setup
+    return ProxySetup(product, configuration.select(upstream))
 
 
 def upstreams(file: BinaryIO, filename: str, include_root: Path | None = None) -> list[str]:

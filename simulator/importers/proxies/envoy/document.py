@@ -85,4 +85,4 @@ def _value(loader: Loader, node: yaml.Node, line: int) -> Value:
 
 
 def _snake_case(key: str) -> str:
-    return key if key.islower() else re.sub(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[a-z])(?=5xx)", "_", key).lower()
+    return re.sub(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[a-z])(?=5xx)", "_", key).lower()

@@ -44,7 +44,8 @@ _TIMES, _POSITIVE_TIMES, _PERCENT = Range(milliseconds, 0, DAY_MS), Range(millis
 _SWITCH = Range({"true": 1.0, "false": 0.0}.get, 0, 1)
 
 PLAIN_FIELDS: dict[str, tuple[str, Range, float]] = {
-    "health.interval_ms": ("health_checks.interval", _POSITIVE_TIMES, 1), "health.timeout_ms": ("health_checks.timeout", _POSITIVE_TIMES, 1),
+    "health.interval_ms": ("health_checks.interval", _POSITIVE_TIMES, 1),
+    "health.timeout_ms": ("health_checks.timeout", _POSITIVE_TIMES, 1),
     "health.rise": ("health_checks.healthy_threshold", counts(1, 1000), 1),
     "health.fall": ("health_checks.unhealthy_threshold", counts(1, 1000), 1),
     "health.down_interval_ms": ("health_checks.unhealthy_interval", _POSITIVE_TIMES, 1),
@@ -134,7 +135,8 @@ def _strategy(reader: Reader) -> None:
     if directive is None:
         reader.assume("lb_policy: ROUND_ROBIN")
     else:
-        reader.note(directive, "sets" if policy == directive.words[-1] else "nearest_strategy", option="strategy", strategy=STRATEGIES[policy])
+        reader.note(directive, "sets" if policy == directive.words[-1] else "nearest_strategy", option="strategy",
+                    strategy=STRATEGIES[policy])
     strategy: Json = {"name": STRATEGIES[policy]}
     fields = {"LEAST_REQUEST": (("choice_count", "choice_count", counts(2, 64)),
                                 ("active_request_bias", "active_request_bias.default_value", Range(_real, 0, 100)))}
@@ -146,7 +148,8 @@ def _strategy(reader: Reader) -> None:
     if window:
         aggression = reader.setting("lb.slow_start_config.aggression.default_value", Range(_real, 0.01, 100), "slow_start.aggression")
         least = reader.setting("lb.slow_start_config.min_weight_percent.value", Range(_real, 0.1, 100), "slow_start.least_weight")
-        reader.set({"slow_start.window_ms": max(window, 1), "slow_start.aggression": aggression or 1, "slow_start.least_weight": (least or 10) / 100})
+        reader.set({"slow_start.window_ms": max(window, 1), "slow_start.aggression": aggression or 1,
+                    "slow_start.least_weight": (least or 10) / 100})
 
 
 def _hashing(reader: Reader, strategy: Json) -> Json:
@@ -240,7 +243,8 @@ def _retries(reader: Reader) -> None:
 def _connections(reader: Reader) -> None:
     """With HTTP/1.1, a request needs a connection of its own, and waits for one if all are in use."""
     if reader.all("http2"):
-        for path in (f"{THRESHOLDS}.max_connections", f"{THRESHOLDS}.max_pending_requests", "circuit_breakers.per_host_thresholds.max_connections"):
+        for path in (f"{THRESHOLDS}.max_connections", f"{THRESHOLDS}.max_pending_requests",
+                     "circuit_breakers.per_host_thresholds.max_connections"):
             for directive in reader.all(path):
                 reader.note(directive, "reuse")
         return

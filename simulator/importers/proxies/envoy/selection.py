@@ -115,7 +115,7 @@ def _add_cluster(selection: Selection, cluster: Value) -> None:
         for words, line in vocabulary.flattened("load_balancing_policy", extension.at("typed_config")):
             if "." in words[0]:
                 _add(selection, "pool", words, line)
-    if http2 := next((value.fields["http2_protocol_options"] for value in cluster.walk() if "http2_protocol_options" in value.fields), None):
+    if http2 := next(filter(None, (value.fields.get("http2_protocol_options") for value in cluster.walk())), None):
         _add(selection, "pool", ["http2"], http2.line)
 
 
@@ -128,8 +128,9 @@ def _add_endpoints(selection: Selection, cluster: Value, assignment: Value) -> N
             _add(selection, "pool", ["endpoints.load_balancing_weight", OMITTED], locality.at("load_balancing_weight").line)
         for entry in locality.at("lb_endpoints").listed():
             weight, status = entry.at("load_balancing_weight"), entry.at("health_status").text.upper()
-            parameters = [f"load_balancing_weight={redaction.number(weight.text or weight.at('value').text)}"] * bool(weight.text or weight.fields)
-            parameters += [f"health_status={status if status in _STATUSES else UNREADABLE}"] * bool(status)
+            written = weight.text or weight.at("value").text
+            parameters = [f"load_balancing_weight={redaction.number(written)}"] if written else []
+            parameters += [f"health_status={status if status in _STATUSES else UNREADABLE}"] if status else []
             _add_endpoint(selection, entry, entry.at("endpoint", "address"), parameters + priority)
     if "policy" in assignment.fields:
         _add(selection, "pool", ["load_assignment.policy", OMITTED], assignment.at("policy").line)
@@ -154,11 +155,13 @@ def _route_fields(route: Route) -> list[tuple[Scope, list[str], int]]:
     if inherited:
         found.append(("inherited", ["virtual_host"], route.host.line))
     found += [("inherited", words, line) for name in inherited for words, line in vocabulary.flattened(name, route.host.at(name))]
-    found += [("route", words, line) for name in vocabulary.ROUTE if name in action for words, line in vocabulary.flattened(name, action[name])]
+    found += [("route", words, line) for name in vocabulary.ROUTE if name in action
+              for words, line in vocabulary.flattened(name, action[name])]
     if "weighted_clusters" in action:
         found.append(("route", ["weighted_clusters", OMITTED], action["weighted_clusters"].line))
     for policy in route.action.at("hash_policy").listed()[:1]:
-        is_path, by_address = policy.at("header", "header_name").text == ":path", policy.fields.keys() & {"connection_properties", "source_ip"}
+        is_path = policy.at("header", "header_name").text == ":path"
+        by_address = policy.fields.keys() & {"connection_properties", "source_ip"}
         found.append(("route", ["hash_policy", "path" if is_path else "source_ip" if by_address else OMITTED], policy.line))
     return found + [("process", words, line) for words, line in _filters(route)]
 

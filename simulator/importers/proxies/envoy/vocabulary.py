@@ -32,7 +32,8 @@ _GROUPS = ("health_checks", "outlier_detection", "circuit_breakers", "thresholds
 _IGNORED = (
     (r"connect_timeout", "connect"), (r"max_requests_per_connection|preconnect_policy|http2", "reuse"),
     (r"health_checks\.(?:http|grpc|tcp|custom)_health_check", "check_content"), (r"lb\..*|hash_policy|.*max_retries", "no_effect"),
-    (r"health_checks\..+|idle_timeout|.*runtime_key|.*track_remaining|.*_jitter|close_connections.*|ignore_health.*|.*update_merge.*", "minor"),
+    (r"health_checks\..+|idle_timeout|.*runtime_key|.*track_remaining|.*_jitter|close_connections.*|ignore_health.*|.*update_merge.*",
+     "minor"),
     (r"weighted_clusters", "routing"), (r"retry_policy\.retriable_status_codes|.*local_origin.*|.*gateway_failure", "no_effect"))
 
 

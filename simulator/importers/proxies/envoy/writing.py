@@ -22,7 +22,8 @@ from simulator.systems.load_balancer.config import Config
 
 _POLICIES = {
     "ROUND_ROBIN": ("round_robin", "smooth_weighted_round_robin"), "RANDOM": ("random",), "MAGLEV": ("maglev",),
-    "LEAST_REQUEST": ("least_request", "power_of_two", "haproxy_random", "least_connections", "weighted_least_connections", "haproxy_leastconn"),
+    "LEAST_REQUEST": ("least_request", "power_of_two", "haproxy_random", "least_connections", "weighted_least_connections",
+                      "haproxy_leastconn"),
     "RING_HASH": ("ring_hash", "bounded_ring_hash", "source_hash", "rendezvous", "nginx_hash", "haproxy_hash")}
 _PREVIOUS_HOSTS: Json = {"name": "envoy.retry_host_predicates.previous_hosts", "typed_config": {
     "@type": "type.googleapis.com/envoy.extensions.retry.host.previous_hosts.v3.PreviousHostsPredicate"}}
@@ -63,7 +64,8 @@ def edits(plan: Plan) -> list[Edit]:
         elif step.is_changed:
             is_kept = [list(words) for words in step.result[:1]] == [list(step.original.words)]
             old, new = _text([_endpoint(step.original.words)], as_json), [_endpoint(words) for words in step.result[is_kept:]]
-            found.append(Edit("", step.directive.line, "" if is_kept else old, _text([*new], as_json), old if is_kept else "", block="lb_endpoints"))
+            found.append(Edit("", step.directive.line, "" if is_kept else old, _text([*new], as_json), old if is_kept else "",
+                              block="lb_endpoints"))
     for (scope, name), steps in groups.items():
         if changed := [step for step in steps if step.is_changed]:
             header = plan.header(scope, "cluster", "route", "tcp_proxy", "virtual_host")
@@ -144,9 +146,11 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
     if policy == "LEAST_REQUEST":
         fields |= {"choice_count": choices} if (choices := wanted.get("choice_count") or wanted.get("choices", 2)) > 2 else {}
         if wanted.get("active_request_bias", 1) != 1:
-            fields |= {"active_request_bias.default_value": _number(wanted["active_request_bias"]), "active_request_bias.runtime_key": "bias"}
+            fields |= {"active_request_bias.default_value": _number(wanted["active_request_bias"]),
+                       "active_request_bias.runtime_key": "bias"}
     if policy in ("RING_HASH", "MAGLEV"):
-        fields |= {name: wanted[option] for name, option in (("minimum_ring_size", "minimum_ring"), ("table_size", "table_size")) if wanted.get(option)}
+        fields |= {name: wanted[option] for name, option in (("minimum_ring_size", "minimum_ring"), ("table_size", "table_size"))
+                   if wanted.get(option)}
         if not plan.find("hash_policy", "tcp_proxy"):
             plan.add("route", ["hash_policy", "source_ip"])
         if "balance_factor" in wanted:
@@ -155,7 +159,8 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
         fields |= {"slow_start_config.slow_start_window": f"{_number(ramp.window_ms / 1000)}s",
                    "slow_start_config.min_weight_percent.value": _number(100 * ramp.least_weight)}
         if ramp.aggression != 1:
-            fields |= {"slow_start_config.aggression.default_value": _number(ramp.aggression), "slow_start_config.aggression.runtime_key": "aggression"}
+            fields |= {"slow_start_config.aggression.default_value": _number(ramp.aggression),
+                       "slow_start_config.aggression.runtime_key": "aggression"}
     for path, value in fields.items():
         plan.add("pool", [f"{policy.lower()}_lb_config.{path}", str(value)])
     return True
@@ -177,7 +182,8 @@ def _plain_fields(plan: Plan, goal: Goal) -> None:
         group, value = option.partition(".")[0], _option(goal.wanted, option)
         is_off = group in _GROUPS and not _option(goal.wanted, f"{group}.on")
         is_required = (group == "health" and not goal.today.health.on and value is not None) or _is_required(goal, option)
-        if is_off or (value == _option(goal.today, option) and not is_required) or (_scope(plan, path) != "pool" and plan.find("tcp_proxy")):
+        is_http_only = _scope(plan, path) != "pool" and bool(plan.find("tcp_proxy"))
+        if is_off or is_http_only or (value == _option(goal.today, option) and not is_required):
             continue
         if isinstance(value, bool):
             plan.set("pool", path, str(value).lower())
@@ -202,7 +208,8 @@ def _checks(plan: Plan, goal: Goal) -> None:
             _remove_below(plan, path)
     if wanted.health.on and (not today.health.on or wanted.health.connect_only != today.health.connect_only):
         _remove_below(plan, *(f"health_checks.{kind}_health_check" for kind in ("http", "tcp", "grpc", "custom")))
-        plan.add("pool", ["health_checks.tcp_health_check", "{}"] if wanted.health.connect_only else ["health_checks.http_health_check", "/"])
+        kind, value = ("tcp", "{}") if wanted.health.connect_only else ("http", "/")
+        plan.add("pool", [f"health_checks.{kind}_health_check", value])
     if wanted.outliers.on and not today.outliers.on and wanted.outliers.consecutive == today.outliers.consecutive:
         plan.set("pool", "outlier_detection.consecutive_5xx", wanted.outliers.consecutive)
     if wanted.outliers.on and wanted.outliers.success_rate != today.outliers.success_rate:

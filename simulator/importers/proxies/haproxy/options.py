@@ -20,7 +20,7 @@ from simulator.importers.proxies.derivation import (
     first_choice,
 )
 from simulator.importers.proxies.haproxy import vocabulary
-from simulator.importers.proxies.redaction import UNREADABLE
+from simulator.importers.proxies.redaction import NAME, UNREADABLE
 from simulator.importers.proxies.selection import Words, check_server_count
 from simulator.scenarios.proxy_origin import Directive
 from simulator.systems.load_balancer.config.presets import NEVER_MS
@@ -60,8 +60,8 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
     reader = Reader(directives, vocabulary.key, clients)
     for header in (*reader.all("frontend"), *reader.all("backend"), *reader.all("listen")):
         reader.skip(header)
-    for directive in reader.all("default_backend"):
-        reader.note(directive, "routing")
+    for directive in (*reader.all("default_backend"), *reader.all("use_backend")):
+        reader.note(directive, "selects" if directive.words[-1] == NAME else "routing")
     members = _members(reader)
     is_http = _mode(reader)
     _strategy(reader)
@@ -246,7 +246,9 @@ def _retries(reader: Reader, connect: float | None, is_http: bool) -> None:
         reason = "unreadable" if UNREADABLE in retry_on.words else "sets" if set(conditions) <= {*MEANINGS, "none"} else "conditions"
         reader.note(retry_on, reason, option="retries.retry_on")
     redispatch = _is_on(reader, "option redispatch", "retries.target")
-    every = reader.value(redispatch, redispatch.words[2], Range(_signed, -MAX_RETRIES, MAX_RETRIES)) if redispatch and redispatch.words[2:] else -1
+    every: float | None = -1
+    if redispatch and redispatch.words[2:]:
+        every = reader.value(redispatch, redispatch.words[2], Range(_signed, -MAX_RETRIES, MAX_RETRIES))
     if not reader.all("option redispatch"):
         reader.assume("no option redispatch")
     reader.set({

@@ -41,7 +41,7 @@ class Configuration:
         """The directives of one backend, of its defaults, of the first frontend that uses it, and of the global section."""
         backend = self._backends[choose(self.names(), wanted)]
         selection = Selection(backend.name)
-        frontends = [section for section in self._sections if _uses(section, backend)]
+        frontends = self._frontends(backend)
         globals_ = [section for section in self._sections if section.kind == "global"]
         for section in globals_:
             _add_lines(selection, "process", section, vocabulary.GLOBAL)
@@ -64,17 +64,18 @@ class Configuration:
                                for other in self._backends.values() if other is not backend]
         return selection
 
+    def _frontends(self, backend: Section) -> list[Section]:
+        """The sections that accept requests for `backend`."""
+        if backend.kind == "listen":
+            return [backend]
+        naming = {id(section) for section in self._sections for line in section.lines
+                  if line.words[0].lower() in ("use_backend", "default_backend") and line.words[1:2] == [backend.name]}
+        return [section for section in self._sections if section.kind in ("frontend", "listen")
+                and (id(section) in naming or id(section.defaults) in naming)]
+
 
 def _key(line: Line) -> str:
     return vocabulary.key(vocabulary.normalized(line.words))
-
-
-def _uses(section: Section, backend: Section) -> bool:
-    """Whether `section` accepts requests for `backend`."""
-    if backend.kind == "listen":
-        return section is backend
-    lines = (*section.lines, *(section.defaults.lines if section.defaults else ())) if section.kind in ("frontend", "listen") else ()
-    return any(line.words[0].lower() in ("use_backend", "default_backend") and line.words[1:2] == [backend.name] for line in lines)
 
 
 def _with_defaults(section: Section) -> list[Section]:
@@ -95,7 +96,7 @@ def _add_lines(selection: Selection, scope: Scope, section: Section, keys: Colle
         key = vocabulary.key(words)
         if key in keys:
             seen[key] += 1
-            safe = vocabulary.redacted(words)
+            safe = [key, NAME] if key.endswith("_backend") and words[1:] == [selection.name] else vocabulary.redacted(words)
             if key in _REPEATED and seen[key] > _REPEATS_KEPT and "expect" not in safe:
                 selection.findings.append(finding(" ".join(safe), (vocabulary.FRONTEND | vocabulary.BACKEND)[key], "", line.number))
             else:

@@ -48,6 +48,8 @@ def parse(text: str) -> tuple[list[Section], list[tuple[Section | None, Finding]
     defaults: dict[str | None, Section] = {}
     skipped = depth = 0  # `skipped` is the depth of the branch that is left out
     for number, source in enumerate(text.split("\n"), 1):
+        if not source or source.isspace():
+            continue
         line = _line(source, number, variables)
         keyword = line.words[0].lower() if line.words else "."
         if keyword == ".if":

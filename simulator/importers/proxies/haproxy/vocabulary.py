@@ -50,7 +50,8 @@ _OLD_NAMES = {"contimeout": ["timeout", "connect"], "srvtimeout": ["timeout", "s
               "redispatch": ["option", "redispatch"]}
 _REJECTS = ("deny", "reject", "tarpit", "silent-drop", "set-priority-class", "set-priority-offset", "set-timeout", "set-retries",
             "disable-l7-retry", "pause")
-_ALGORITHM = re.compile(r"roundrobin|static-rr|leastconn|first|source|uri|url_param|hash|sticky|random(?:\([0-9]{1,6}\))?|(?:hdr|rdp-cookie)\b")
+_ALGORITHM = re.compile(r"roundrobin|static-rr|leastconn|first|source|uri|url_param|hash|sticky|random(?:\([0-9]{1,6}\))?|"
+                        r"(?:hdr|rdp-cookie)\b")
 
 
 def normalized(words: Words) -> list[str]:

@@ -18,6 +18,9 @@ Parameters = dict[str, str]
 """By parameter, the words that set it; empty to remove it."""
 
 _SAME_PARAMETER = {"no-check": "check", "no-backup": "backup", "enabled": "disabled"}
+_INCOMPLETE = {OMITTED, UNREADABLE, "ssl", "check-ssl", "agent-check"}
+"""These mark the parameters that are not valid without something that is not stored."""
+
 _FIRST_CHOICES = {"round_robin": "roundrobin", "least_connections": "leastconn", "random": "random(1)"}
 
 
@@ -55,7 +58,7 @@ def example(words: Words, index: int) -> Original:
         name = f"s{index + 1}" + ("-" if words[0] == "server-template" else "")
         head = [{NAME: name, ADDRESS: example_address(index)}.get(word, word) for word in words[:vocabulary.head_length(words)]]
         taken = [["cookie", name] if parameter == "cookie" else taken for parameter, taken in vocabulary.parameters(words)]
-        words = [*head, *(word for part in taken if not {OMITTED, UNREADABLE, "ssl", "check-ssl", "agent-check"} & set(part) for word in part)]
+        words = [*head, *(word for part in taken if _INCOMPLETE.isdisjoint(part) for word in part)]
     return Original(words, " ".join(words))
 
 
@@ -116,7 +119,9 @@ def _parameters(server: Server, config: Config, plan: Plan) -> Parameters:
 def _changed(today: Server, wanted: Server, plan: Plan, goal: Goal) -> Parameters:
     before = _parameters(today, goal.today, plan)
     changed = {name: words for name, words in _parameters(wanted, goal.wanted, plan).items() if words != before.get(name)}
-    return changed | ({"weight": f"weight {round(wanted.weight)}"} if today.disabled and not wanted.disabled else {})  # it may be `weight 0`
+    if today.disabled and not wanted.disabled:  # it may have `weight 0`
+        changed["weight"] = f"weight {round(wanted.weight)}"
+    return changed
 
 
 def _servers(plan: Plan, goal: Goal) -> None:
@@ -124,7 +129,8 @@ def _servers(plan: Plan, goal: Goal) -> None:
     taken = {word for step in steps for word in step.original.words[1:2]}
     names = (name for number in count(1) if (name := f"new{number}") not in taken)
     addresses: Iterator[str] = map(example_address, count(len(goal.servers)))
-    position, cookies, known = 0, _needs_cookies(plan, goal), {}
+    known: dict[tuple[Server, Server], Parameters] = {}
+    position, cookies = 0, _needs_cookies(plan, goal)
     for step in steps:
         size = server_count(step.directive.words)
         pairs = [(today, server) for today, fate in zip(goal.servers[position:position + size], goal.fates[position:position + size],
@@ -192,7 +198,8 @@ def _retries(plan: Plan, goal: Goal) -> None:
         plan.set("pool", "retries", wanted.retries)
     if set(wanted.retry_on) != set(today.retry_on) and _is_http(plan):
         conditions = [name for name, meant in MEANINGS.items() if len(meant) == 1 and meant[0] in wanted.retry_on]
-        kept = [word for step in plan.find("retry-on")[-1:] for word in step.directive.words[1:] if word not in (*MEANINGS, "none", UNREADABLE)]
+        kept = [word for step in plan.find("retry-on")[-1:] for word in step.directive.words[1:]
+                if word not in (*MEANINGS, "none", UNREADABLE)]
         plan.set("pool", "retry-on", *([*conditions, *kept] or ["none"]))
     if wanted.target == "same" != today.target:
         plan.set("pool", "no", "option", "redispatch")

@@ -20,6 +20,8 @@ MAX_FILES = 2000
 MAX_EXPANDED = 2 * MAX_BYTES
 MAX_COMPARISONS = 500_000
 
+_INCLUDE_COST = 200
+"""What each inclusion adds to the expanded size, so that empty files cannot be included without end."""
 _HEADER = re.compile(r"^# configuration file (.+):[ \t]*\n", re.M)
 _MESSAGE = re.compile(r"^(?:nginx: |\d{4}/\d\d/\d\d \d\d:\d\d:\d\d \[).*$", re.M)
 _STOCK = re.compile(r"(?:^|/)(?:mime\.types|(?:fastcgi|uwsgi|scgi)_params|fastcgi\.conf|modules(?:-enabled)?/\*\.conf)$")
@@ -101,7 +103,7 @@ class Includes:
             text = self._embedded[path] if self._embedded else _read(path, label)
             self._parsed[path] = parse(text, label, path), len(text)
         nodes, size = self._parsed[path]
-        self._size += size + 20
+        self._size += size + _INCLUDE_COST
         if self._size > MAX_EXPANDED:
             raise _too_large()
         return nodes

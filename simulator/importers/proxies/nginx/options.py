@@ -117,6 +117,8 @@ def _servers(reader: Reader) -> None:
     reader.derived.servers = [server._replace(max_fails=None if server.max_fails == max_fails else server.max_fails,
                                               fail_timeout_ms=None if server.fail_timeout_ms == timeout else server.fail_timeout_ms)
                               for server in servers]
+    if not servers:
+        reader.assume("server", "discovered")
     if not any("max_fails" in assignments(directive.words) for directive in directives):
         reader.assume("max_fails=1")
     if not any("fail_timeout" in assignments(directive.words) for directive in directives):
@@ -145,7 +147,8 @@ def _workers(reader: Reader) -> int:
     processes, zone, reuseport = reader.last("worker_processes"), reader.last("zone"), reader.last("listen")
     workers: float | None = 1
     if processes:
-        workers = None if processes.words[-1] in ("auto", UNREADABLE) else reader.value(processes, processes.words[-1], counts(1, MAX_BALANCERS))
+        word = processes.words[-1]
+        workers = None if word in ("auto", UNREADABLE) else reader.value(processes, word, counts(1, MAX_BALANCERS))
         if zone or workers == 1:
             reader.note(processes, "shared_state" if zone else "sets", option="balancers.count")
         else:

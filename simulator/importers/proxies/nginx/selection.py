@@ -4,6 +4,7 @@ import ipaddress
 import re
 import zlib
 from collections.abc import Iterator
+from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
 
@@ -16,8 +17,10 @@ from simulator.importers.proxies.reasons import finding
 from simulator.importers.proxies.redaction import ADDRESS, NAME, OMITTED
 from simulator.importers.proxies.selection import Original, Selection, Words, choose
 from simulator.importers.proxies.source import syntax_error
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import Scope
+
+MAX_ROUTES = 5000
 
 _PASSES = {f"{module}_pass" for module in vocabulary.MODULES}
 _CONTAINERS = ("http", "stream", "server", "location", "if", "limit_except")
@@ -41,12 +44,17 @@ class Configuration:
         self._top = self._includes.tree()
         self._upstreams: dict[str, Route] = {}
         self._values: dict[str, list[str]] = {}
+        self._zones: dict[tuple[str, str], Node] = {}
         self._routes: dict[str, list[Route]] = {}
         self._nodes = list(_walk(self._top, ()))
         self._relevant: dict[int, list[Node]] = {}
         for node, blocks in self._nodes:
             self._index(node, blocks)
-        for route in (route for route in self._nodes if route.node.name in _PASSES and len(route.node.raw) > 1):
+        routes = [route for route in self._nodes if route.node.name in _PASSES and len(route.node.raw) > 1]
+        if len(routes) > MAX_ROUTES:
+            sentence = N_("The configuration has more than {most:,} proxy_pass directives. Use the file of one site.")
+            raise Mistake("file", Phrase(sentence, most=MAX_ROUTES), status=413)
+        for route in routes:
             for target in self._targets(route):
                 self._routes.setdefault(target, []).append(route)
 
@@ -77,7 +85,7 @@ class Configuration:
             _add_direct(selection, context.node)
         if route:
             self._add_pass(selection, route, routes)
-        for other, (node, _) in (self._upstreams | {key: found[0] for key, found in self._routes.items() if key not in self._upstreams}).items():
+        for other, (node, _) in ({target: found[0] for target, found in self._routes.items()} | self._upstreams).items():
             if other != name:
                 selection.findings.append(finding(f"{node.name} {OMITTED}", "other_upstream", node.label, node.line))
         return selection
@@ -93,6 +101,8 @@ class Configuration:
             self._upstreams[f"{name}@stream" if earlier and _in_stream(blocks) else name] = Route(node, blocks)
         elif node.name == "set" and len(arguments) == 2:
             self._values.setdefault(arguments[0].lstrip("$"), []).append(arguments[1])
+        elif node.name in ("limit_req_zone", "limit_conn_zone"):
+            self._zones.setdefault((node.name, vocabulary.zone_of(node.arguments)), node)
         elif len(arguments) == 2:
             values = [entry.arguments[0] for entry in node.block or () if len(entry.raw) == 2]
             self._values.setdefault(arguments[1].lstrip("$"), []).extend(values)
@@ -101,7 +111,7 @@ class Configuration:
         """The upstreams or addresses that a `*_pass` can mean, with the values that `set` and `map` give to its variables."""
         targets = [route.node.arguments[0][:500]]
         for _ in range(3):
-            targets = [filled for target in targets for filled in self._filled(target)][:_MAX_VALUES]
+            targets = list(islice((filled for target in targets for filled in self._filled(target)), _MAX_VALUES))
         names = []
         for target in filter(None, map(_authority, targets)):
             candidates = [f"{target}@stream"] * _in_stream(route.blocks) + [target, target.lower(), target.rpartition(":")[0]]
@@ -154,11 +164,8 @@ class Configuration:
 
     def _add_zone(self, selection: Selection, limit: Node) -> None:
         """The definition follows the limit that uses it."""
-        zone = vocabulary.zone_of(limit.arguments)
-        for node, _ in self._nodes:
-            if node.name == f"{limit.name}_zone" and vocabulary.zone_of(node.arguments) == zone:
-                _add(selection, "inherited", node)
-                return
+        if zone := self._zones.get((f"{limit.name}_zone", vocabulary.zone_of(limit.arguments))):
+            _add(selection, "inherited", zone)
 
     def _add_listen(self, selection: Selection, server: Node) -> None:
         """`reuseport` is written once for a socket, in any of the servers that share it."""
@@ -177,7 +184,8 @@ class Configuration:
         own = self._effective(route)
         for position, other in enumerate(other for other in routes if other is not route):
             reason = "same_route" if position < _ROUTES_COMPARED and self._effective(other) == own else "other_route"
-            selection.findings.append(finding(f"{other.node.name} {OMITTED}", reason, other.node.label, other.node.line, line=route.node.line))
+            selection.findings.append(finding(f"{other.node.name} {OMITTED}", reason, other.node.label, other.node.line,
+                                              line=route.node.line))
 
     def _effective(self, route: Route) -> dict[str, list[str]]:
         settings = self._settings(route, route.node.name.removesuffix("_pass"))

@@ -83,8 +83,8 @@ def _checks_by_tcp(arguments: Words) -> bool:
 
 def _parameters(name: str, arguments: Words, mark_others: bool = False) -> list[str]:
     words = []
-    for parameter, value in assignments(arguments).items():
-        parameter = parameter.lower()
+    for written, value in assignments(arguments).items():
+        parameter = written.lower()
         if f"{parameter}=" in _PARAMETERS[name]:
             words.append(f"{parameter}={redaction.number(value)}")
         elif parameter in _PARAMETERS[name]:

@@ -1,0 +1,94 @@
+"""Reads configurations from text, and applies edits to it as a person would."""
+
+import io
+from functools import reduce
+from pathlib import Path
+
+import yaml
+
+from simulator.importers import proxies
+from simulator.scenarios.document import parse
+
+SAMPLES = {product: (Path(__file__).parent / "samples" / name).read_text(encoding="utf-8")
+           for product, name in (("nginx", "nginx.conf"), ("haproxy", "haproxy.cfg"), ("envoy", "envoy.yaml"))}
+
+
+def read(text, upstream=None, include_root=None):
+    return proxies.read(io.BytesIO(text if isinstance(text, bytes) else text.encode()), "upload", upstream, include_root)
+
+
+def scenario(actions=(), **config):
+    return {"format": "distviz-scenario/1", "system": "load_balancer", "duration_s": 10, "config": config, "actions": list(actions)}
+
+
+def applied(text, base=None, upstream=None):
+    return parse(proxies.apply(read(text, upstream), base or scenario()))
+
+
+def option(document, path):
+    return reduce(getattr, path.split("."), document.options)
+
+
+def servers(document, name):
+    return [getattr(group, name) for group in document.options.servers for _ in range(group.count)]
+
+
+def statuses(setup):
+    """By line, the statuses that the report gives it."""
+    found = {}
+    for row in setup.report(str)["directives"]:
+        for line in row["lines"]:
+            found.setdefault(line, set()).add(row["status"])
+    return found
+
+
+def edited(text, edits):
+    """NGINX's or HAProxy's text after the edits."""
+    starts = [0, *(index + 1 for index, character in enumerate(text) if character == "\n")]
+    spans = [(text.index(edit.remove or edit.after or edit.before, starts[edit.line - 1]), edit) for edit in edits]
+    for start, edit in sorted(spans, key=lambda span: span[0], reverse=True):
+        old = edit.remove or edit.after or edit.before
+        assert text.count("\n", 0, start) + 1 == edit.line
+        new = edit.add if edit.remove else f"{old}\n{edit.add}" if edit.after else f"{edit.add}\n{old}"
+        text = text[:start] + new + text[start + len(old):]
+    return text
+
+
+def edited_yaml(text, edits):
+    """Envoy's sample after the edits, which are merged into its cluster, route or virtual host."""
+    tree = yaml.safe_load(text)
+    cluster = tree["static_resources"]["clusters"][0]
+    host = tree["static_resources"]["listeners"][0]["filter_chains"][0]["filters"][0]["typed_config"]["route_config"]["virtual_hosts"][0]
+    for edit in edits:
+        old, new = yaml.safe_load(edit.remove), yaml.safe_load(edit.add)
+        if edit.block == "lb_endpoints":
+            (anchor,) = old or yaml.safe_load(edit.after)
+            (group,) = (group["lb_endpoints"] for group in cluster["load_assignment"]["endpoints"] if anchor in group["lb_endpoints"])
+            index = group.index(anchor)
+            group[index + (not old):index + 1] = new or []
+        else:
+            block = {"cluster": cluster, "route": host["routes"][0]["route"], "virtual_host": host}[edit.block.split()[0]]
+            _remove(block, old or {})
+            _merge(block, new or {})
+    return yaml.safe_dump(tree)
+
+
+def _inner(value):
+    return value[-1] if isinstance(value, list) else value
+
+
+def _remove(block, fields):
+    for name, value in fields.items():
+        if isinstance(_inner(value), dict) and _inner(value):
+            _remove(_inner(block[name]), _inner(value))
+        else:
+            del block[name]
+
+
+def _merge(block, fields):
+    for name, value in fields.items():
+        if name in block and isinstance(_inner(value), dict):
+            _merge(_inner(block[name]), _inner(value))
+        else:
+            assert name not in block
+            block[name] = value
