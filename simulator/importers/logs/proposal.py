@@ -32,6 +32,7 @@ from simulator.importers.logs.vocabulary import (
     ROLES, UNIT_SECONDS, is_application_log, is_clock, is_end, is_length, is_start, normalized, plain, unit_of)
 
 _LINES = 60
+_LONGEST_PREFIX = 400
 _NGINX = {"request_time", "upstream_response_time", "body_bytes_sent", "body_bytes", "time_local", "time_iso8601", "http_user_agent"}
 _SETTLED_BY = {"time": ("time_unit", "time_is"), "duration": ("duration_factor",), "demand": ("demand_factor",)}
 """What was proposed for one column does not hold for another."""
@@ -168,8 +169,10 @@ def _known_lines(key: str, lines: list[str]) -> Mapping | None:
     """The Mapping of a known line format: its first pattern that fits, or a longer version of that one which fits as many lines."""
     known, best, best_share = KNOWN[key], None, 0.0
     for pattern in known.patterns:
-        shorter = best.pattern or known.patterns[0] if best else ""
-        if pattern.startswith(shorter) and _may_fit(pattern, known, lines[:_LINES]) and (found := _fitting(key, known, pattern, lines)):
+        shorter = (best.pattern or known.patterns[0]) if best else ""
+        extends_another = any(pattern.startswith(other) for other in known.patterns if other != pattern)
+        if (pattern.startswith(shorter) if best else not extends_another) and _may_fit(pattern, known, lines[:_LINES]) and (
+                found := _fitting(key, known, pattern, lines)):
             share = fitted(pattern, tuple(lines), known.others)[1]
             best, best_share = (found, share) if share >= best_share else (best, best_share)
     return best
@@ -177,17 +180,17 @@ def _known_lines(key: str, lines: list[str]) -> Mapping | None:
 
 def _may_fit(pattern: str, known: Known, lines: list[str]) -> bool:
     """A quick look whether half of the lines could follow the pattern, whatever stands before and behind it."""
-    test = re.compile(rf"(?:.*? )??{parsed(pattern).expression((), Manner(loose=True))}\n")
+    test = re.compile(rf"(?:.{{0,{_LONGEST_PREFIX}}}? )??{parsed(pattern).expression((), Manner(loose=True))}\n")
     own = [line for line in lines if not (known.others and re.match(known.others, line))]
     return sum(bool(test.match(f"{line}\n")) for line in own) * 2 > len(own)
 
 
 def _fitting(key: str, known: Known, pattern: str, lines: list[str]) -> Mapping | None:
     """The Mapping of a known pattern, if its times are times and its durations numbers."""
-    settled: dict[str, Any] = known_fields(known, pattern) or roles(pattern)
+    settled = known_fields(known, pattern) or roles(pattern)
     cutter, share = fitted(pattern, tuple(lines), known.others)
     cells = dict(zip(cutter.columns, zip(*first_rows(cutter, lines), strict=True), strict=True)) if share > 0.5 else {}
-    times, lengths = list(cells.get(settled["time"], ())), list(cells.get(settled["duration"].split(" ")[0], ()))
+    times, lengths = list(cells.get(str(settled["time"]), ())), list(cells.get(str(settled["duration"]).split(" ")[0], ()))
     if not times or usual_unit(times) != settled.get("time_unit", "iso") or not are_durations(lengths):
         return None
     own = {"pattern": pattern} if pattern != known.patterns[0] else {}
@@ -270,7 +273,7 @@ def _by_name(cells: dict[str, list[str]], logged: bool) -> dict[str, Any]:
         del found["duration"]  # only its unit suggested it
     found = found | balancing_columns(completed, found.values(), "upstream" in found) | given
     found |= _lengths(found, completed, logged)
-    return found | _measured(found, completed, cells) | settings
+    return found | _measured(found["time"], found.get("duration", ""), found.get("time_is") == "end", completed, cells) | settings
 
 
 def _column(cells: dict[str, list[str]], role: str, taken: Collection[object]) -> str | None:
@@ -289,16 +292,16 @@ def _completed(cells: dict[str, list[str]], status: str | None) -> dict[str, lis
     return {name: [text for text, mark in zip(texts, cells[marker], strict=True) if mark.strip()] for name, texts in cells.items()}
 
 
-def _measured(found: dict[str, Any], cells: dict[str, list[str]], all_rows: dict[str, list[str]]) -> dict[str, Any]:
+def _measured(time: str, duration: str, as_end: bool, cells: dict[str, list[str]], all_rows: dict[str, list[str]]) -> dict[str, object]:
     """What the values show: the unit of the durations, and that the timestamps are starts although the lines are written at the end."""
-    if found.get("duration") not in cells or found["time"] not in cells:
+    if duration not in cells or time not in cells:
         return {}
-    named = unit_of(found["duration"])
-    seconds = None if named else measured_unit(all_rows, found["duration"], found["time"])
-    settled: dict[str, Any] = {"duration_factor": seconds} if seconds else {}
-    times, values = parsed_times(cells[found["time"]]), bare_numbers(cells[found["duration"]])
+    named = unit_of(duration)
+    seconds = None if named else measured_unit(all_rows, duration, time)
+    settled: dict[str, object] = {"duration_factor": seconds} if seconds else {}
+    times, values = parsed_times(cells[time]), bare_numbers(cells[duration])
     valid = (times != BAD) & (values >= 0)
-    if found.get("time_is") == "end" and valid.any() and out_of_order(times[valid], values[valid], 0.0) >= 3:
+    if as_end and valid.any() and out_of_order(times[valid], values[valid], 0.0) >= 3:
         units = [seconds] if seconds else [UNIT_SECONDS[named]] if named else UNIT_SECONDS.values()
         settled |= {"time_is": "start"} if any(not out_of_order(times[valid], values[valid], unit) for unit in units) else {}
     return settled
@@ -322,7 +325,7 @@ def _lengths(found: dict[str, Any], cells: dict[str, list[str]], logged: bool) -
     return settled
 
 
-def _interval(time: str, cells: dict[str, list[str]]) -> dict[str, Any]:
+def _interval(time: str, cells: dict[str, list[str]]) -> dict[str, object]:
     """The duration as the difference between `time` and its counterpart, if both are start and end timestamps finer than a second."""
     is_other = is_start if is_end(time) else is_end
     for name in cells if time in cells else ():
