@@ -2,6 +2,7 @@
 #             SYSTEMS=DIR loads your own systems from a folder and reloads them when they change; SHARED=1 gives each browser its own work
 # make test   runs the quick tests; make proof one share of the others, ONLY=raft those of a subject, FULL=1 all (docs/internals/testing.md)
 # make lint checks new files; make costs and make witnesses update the tests' tables
+# make validate compares the simulator with real NGINX, HAProxy, etcd and Mosquitto (docs/validation.md)
 # make bench measures; make messages compiles the translations; make docs generates the manual's tables
 # make lock updates the lock files; make wheels and make ranges check them and the version ranges (docs/operations/install.md)
 
@@ -21,7 +22,7 @@ VENV = PYTHONDONTWRITEBYTECODE= .venv/bin/python
 PYTEST = $(VENV) -m pytest --numprocesses=logical --maxprocesses=4 --dist=loadgroup --no-loadscope-reorder
 SHARE ?= commit
 
-.PHONY: run tools chromium kernels test proof costs witnesses bench docs messages lint lock wheels ranges
+.PHONY: run tools chromium kernels test proof costs witnesses validate bench docs messages lint lock wheels ranges
 
 run:
 	$(INSTALL) requirements.txt
@@ -49,6 +50,10 @@ costs: chromium kernels
 
 witnesses: tools
 	@$(VENV) -m tests.systems.witnesses $(shell echo $(ONLY) | tr , ' ')
+
+# RECORDED=1 uses the stored measurements and needs none of the programs. ONLY=a4-nginx,n2-* measures only those cases again.
+validate: kernels
+	@$(VENV) -m tests.validation $(if $(RECORDED),--recorded) $(if $(ONLY),'$(ONLY)')
 
 bench: tools
 	@.venv/bin/python -m tests.bench

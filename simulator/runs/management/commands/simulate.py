@@ -1,16 +1,14 @@
 """Simulates a Scenario here and now, without any service, database or network."""
 
 import json
-import sys
 from collections.abc import Iterator
-from pathlib import Path
 from typing import TYPE_CHECKING
 
 from django.core.management.base import BaseCommand, CommandError
 
 from simulator.runs import Mistake
 from simulator.runs.management.options import add_systems, use_systems
-from simulator.runs.management.scenario_files import builtin_files, check_name
+from simulator.runs.management.scenario_files import check_name, document_in  # noqa: F401  a released name
 from simulator.scenarios.slo_text import EXAMPLE, parse_slo
 
 if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
@@ -21,8 +19,9 @@ VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentenc
 """What the judges say of a load comes first, a sentence each."""
 
 ANSWERS = {
+    "upstream": "Add --upstream NAME.",
     "mapping.time_unit": """Add --mapping '{"time_unit": "dmy"}' if the day comes first, or "mdy" if the month does.""",
-    "mapping.duration_factor": """Add --mapping '{"duration_factor": 0.001}' for milliseconds, or 1 for seconds.""",
+    "mapping.duration_factor": """Add --mapping '{"duration_factor": 0.001}' for milliseconds, or 1 for seconds (1e-6: microseconds, 1e-9: nanoseconds).""",
     "mapping.pattern": """If it is a log, specify its line format: --mapping '{"pattern": "..."}', with log_format, LogFormat or """
                        "Envoy's format string.",
 }
@@ -39,7 +38,7 @@ class Command(BaseCommand):
         """See --help."""
         parser.add_argument("scenario", nargs="?", metavar="SCENARIO", help=(
             "a scenario's JSON file, an exported run, - for standard input, or the key of a built-in scenario; "
-            "optional with --recording"))
+            "optional with --recording, --proxy-config or --preset"))
         parser.add_argument("--seed", type=int, help="override the scenario's seed")
         parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=(
             "override an option, e.g. arrivals.rate_per_s=200, strategy.name=random, servers.0.count=5, duration_s=10"))
@@ -47,12 +46,20 @@ class Command(BaseCommand):
         parser.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"demand": "ms", ...} (default: detected)')
         parser.add_argument("--today", type=int, metavar="SERVERS", help=(
             "the number of servers that handled the logged traffic; used to separate service time from queueing time"))
+        parser.add_argument("--workers", type=int, metavar="N", help="how many requests each of those servers processes at the same time")
+        parser.add_argument("--today-strategy", metavar="NAME", help=(
+            "the strategy that balanced the logged traffic, e.g. round_robin or least_connections (default: that of --proxy-config)"))
+        parser.add_argument("--proxy-config", metavar="FILE", help=(
+            "take the load balancer from nginx.conf, the output of nginx -T, haproxy.cfg or Envoy YAML; - for standard input"))
+        parser.add_argument("--upstream", metavar="NAME", help="the upstream, backend or cluster to simulate, if the file has several")
+        parser.add_argument("--preset", metavar="KEY", help="use a product's defaults: nginx, haproxy, envoy, alb or nlb")
         parser.add_argument("--objective", metavar="SLO", help=(
             f'override the SLO of the scenario, e.g. "{EXAMPLE}"'.replace("%", "%%")))
         add_systems(parser)
         parser.add_argument("--json", action="store_true", help="print the full summary as JSON")
 
-    def handle(self, *args, scenario=None, seed=None, pairs=(), recording=None, mapping=None, today=None, objective=None, json=False, systems=None, **options):
+    def handle(self, *args, scenario=None, seed=None, pairs=(), recording=None, mapping=None, today=None, objective=None, json=False, systems=None,
+               workers=None, today_strategy=None, proxy_config=None, upstream=None, preset=None, **options):
         """Print the summary; CommandError with one sentence where something is wrong."""
         if scenario is not None and systems is None:
             check_name(scenario)
@@ -62,7 +69,9 @@ class Command(BaseCommand):
 
         try:
             use_systems(systems, self.stderr)
-            summary = self._summary(scenario, seed, pairs, recording, mapping, today, objective)
+            output = self._output(json, scenario=scenario, seed=seed, pairs=pairs, recording=recording, mapping=mapping, today=today,
+                                  workers=workers, today_strategy=today_strategy, proxy_config=proxy_config, upstream=upstream,
+                                  preset=preset, objective=objective)
         except Mistake as mistake:
             raise CommandError(f"{mistake.sentence} {ANSWERS.get(mistake.field, '')}".strip()) from None
         except NodeError as error:
@@ -73,32 +82,21 @@ class Command(BaseCommand):
             if said := folder.custom_error_message(error) or place_of(error):  # in code of a system's own: first where, then the trace
                 self.stderr.write(said)
             raise
-        self.stdout.write(_json(summary) if json else "\n".join([*_verdicts(summary), *_classes(summary), *_found(summary), *_lines(summary)]))
+        self.stdout.write(output)
 
-    def _summary(self, name, seed, pairs, recording, mapping, today, objective=None) -> dict:
-        from simulator.runs.overrides import overridden
-        from simulator.runs.runs.creation import checked_journal
-        from simulator.runs.runs.exports import recordings_in
+    def _output(self, as_json: bool, **given) -> str:
+        from simulator.runs.management.simulation_advice import advice_for
+        from simulator.runs.management.simulation_inputs import Options, read_inputs
         from simulator.scenarios import play
-        from simulator.importers import logs
-        from simulator.scenarios.checked import loaded
-        from simulator.scenarios.document import parse
 
-        inputs, read = {}, None
-        if recording:
-            with open(recording, "rb") as file:
-                read = logs.read(file, Path(recording).name, mapping and loaded(mapping), servers=today)
-            inputs[read.key] = read
-        if name is None and not inputs:
-            raise CommandError("Specify a scenario, or a log with --recording.")
-        whole = document_in(name) if name is not None else {"scenario": logs.replay(read, today)}
-        inputs |= recordings_in(whole)
-        document = overridden(parse(whole["scenario"]), pairs)
-        if objective is not None:
-            document = parse(document.document() | {"objective": parse_slo(objective, "--objective")})
-        journal = checked_journal(document, whole.get("journal", ()))
-        summary = play.simulate(document, whole.get("seed") if seed is None else seed, journal, inputs)
-        return summary | ({"recording": read_as(read, document)} if read else {})
+        inputs = read_inputs(Options(**given))
+        summary = play.simulate(inputs.document, inputs.seed, inputs.journal, inputs.recordings)
+        summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
+        advice = advice_for(inputs)
+        if as_json:
+            return _json(summary | advice.document(always_warnings=bool(inputs.log or inputs.setup)))
+        lines = [*_verdicts(summary), *advice.beside_verdicts(), *_classes(summary), *_found(summary), *_lines(summary)]
+        return "\n\n".join(["\n".join(lines), *advice.sections])
 
 
 def read_as(read: "Recording", document: "ScenarioDocument") -> dict:
@@ -108,27 +106,6 @@ def read_as(read: "Recording", document: "ScenarioDocument") -> dict:
     reading, service = logs.provenance(read), document.config.get("service", {})
     drawn = service.get("law") != "recorded" and service.get("mean_ms")
     return reading | ({"mean_demand_s": drawn / 1000} if drawn else {})
-
-
-def document_in(name: str) -> dict:
-    """The run's document in the file `name`, or one around the Scenario in it."""
-    from simulator.runs.custom_systems import folder
-    from simulator.runs.runs.exports import FORMAT, check_document
-    from simulator.scenarios.checked import loaded
-    from simulator.scenarios.document import parse
-
-    if name in folder.scenarios():
-        return {"scenario": folder.scenarios()[name].document()}
-    if file := builtin_files().get(name):
-        return {"scenario": parse(file.read_bytes()).document()}
-    check_name(name, folder.scenarios())
-    text = sys.stdin.buffer.read() if name == "-" else Path(name).read_bytes()
-    if f'"{FORMAT}"'.encode() not in text:
-        return {"scenario": loaded(text)}
-    try:
-        return check_document(json.loads(text))  # with recordings it is larger than a Scenario may be
-    except (json.JSONDecodeError, UnicodeDecodeError) as trouble:
-        raise CommandError(f"{name} is not valid JSON: {trouble}.") from None
 
 
 def _json(summary: dict) -> str:

@@ -1,0 +1,100 @@
+"""What `simulate` reports besides the summary: warnings, the prediction, the measured error, directives and lines to change."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from simulator.importers import logs, proxies
+from simulator.runs.advice.warnings import scenario_warnings
+from simulator.runs.management.simulation_inputs import LOAD_BALANCER, Inputs
+from simulator.scenarios import validation
+from simulator.scenarios.recordings.prediction import predict
+
+REFUSED_SHOWN = 3
+UNUSED_LOG = ("The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add "
+              """--set 'arrivals={{"law": "recorded", "recording": "{key}"}}' --set service.law=recorded.""")
+FIGURES = ("p50_ms", "p99_ms", "mean_ms", "failed")
+
+
+@dataclass(frozen=True)
+class Advice:
+    """The parts that do not apply are empty. `sections` are for the end of the text output."""
+
+    warnings: list[str]
+    calibration: str | None
+    prediction: dict[str, object] | None
+    validation: dict[str, object] | None
+    proxy_config: dict[str, object] | None
+    changes: dict[str, object] | None
+    sections: list[str]
+
+    def document(self, always_warnings: bool) -> dict[str, object]:
+        """The keys that --json adds to the summary."""
+        parts = {"warnings": self.warnings, "prediction": self.prediction, "validation": self.validation,
+                 "proxy_config": self.proxy_config, "changes": self.changes}
+        return {name: part for name, part in parts.items() if part or (name == "warnings" and always_warnings)}
+
+    def beside_verdicts(self) -> Iterator[str]:
+        """`key: value` lines."""
+        yield from (f"warning: {warning}" for warning in self.warnings if warning != self.calibration)
+        if self.calibration:
+            yield f"calibration: {self.calibration}"
+        if self.prediction:
+            yield from _prediction_lines(self.prediction)
+        if self.validation:
+            yield f"validation: {self.validation['sentence']}"
+
+
+def advice_for(inputs: Inputs) -> Advice:
+    """The advice for a run. A prediction describes the scenario, so an exported run with further actions has none."""
+    document = inputs.document
+    replayed = [inputs.recordings[key] for key in document.recordings() if key in inputs.recordings]
+    warnings = [warning for log in replayed for warning in _log_warnings(log)]
+    if inputs.log and inputs.log.key not in document.recordings():
+        warnings += [UNUSED_LOG.format(key=inputs.log.key), *_log_warnings(inputs.log)]
+    calibration = next((str(log.calibration.document(str)["sentence"]) for log in replayed if log.calibration), None)
+    if document.system != LOAD_BALANCER:
+        return Advice(warnings, calibration, None, None, None, None, [])
+    prediction = predict(document, inputs.recordings, seed=inputs.seed) if replayed and not inputs.journal else None
+    report, changes = proxies.report_of(document, str), proxies.lines_to_change(document, document.config, inputs.setup)
+    sections = [_report_section(report)] if report else []
+    if changes and (changes.edits or inputs.overridden):
+        sections.append(f"Lines to change:\n{changes.text().rstrip()}")
+    product = report["product"] if report else inputs.preset
+    return Advice(list(dict.fromkeys(map(str, [*warnings, *scenario_warnings(document)]))), calibration,
+                  prediction.document() if prediction else None, _validation(str(product).lower()) if product else None,
+                  dict(report) if report else None, dict(changes.document(str)) if changes else None, sections)
+
+
+def _log_warnings(log: logs.Recording) -> Iterator[str]:
+    if log.calibration and not (verdict := log.calibration.document(str))["trusted"]:
+        yield str(verdict["sentence"])
+    if log.refused_total:
+        examples = " ".join(f"Line {line:,}: {reason}" for line, reason in log.refused[:REFUSED_SHOWN])
+        yield f"Rows of the log that were rejected and not replayed: {log.refused_total:,} (accepted: {log.rows:,}). {examples}".strip()
+    yield from map(str, log.warnings)
+
+
+def _report_section(report: proxies.Report[str]) -> str:
+    upstream = f", {report['upstream']}" if report["upstream"] else ""
+    return "\n".join([f"Directives ({report['product_name']}{upstream}), by line; a dash marks a default:", *proxies.report_text(report)])
+
+
+def _validation(product: str) -> dict[str, object]:
+    measured = validation.measured_error(product)
+    return measured.document() if measured else {"key": product, "sentence": str(validation.NOT_VALIDATED)}
+
+
+def _prediction_lines(prediction: dict[str, object]) -> Iterator[str]:
+    yield f"prediction: {prediction['sentence']}"
+    for name in FIGURES:
+        figure = prediction.get(name)
+        if isinstance(figure, dict) and figure["value"] is not None:
+            yield f"prediction.{name}: {_number(figure['value'])} (interval {_number(figure['low'])} to {_number(figure['high'])})"
+    yield f"prediction.trusted: {prediction['trusted']}"
+    notes = prediction["notes"]
+    yield from (f"prediction.note: {note}" for note in (notes if isinstance(notes, list) else ()))
+
+
+def _number(value: float) -> str:
+    """Three significant digits, and never an exponent for large values."""
+    return f"{value:.0f}" if abs(value) >= 100 else f"{value:.3g}"

@@ -1,0 +1,148 @@
+"""Builds what `simulate` runs from its files and options, in this order: scenario, preset, proxy configuration, --set."""
+
+import sys
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from io import BytesIO
+from pathlib import Path
+
+from django.core.management.base import CommandError
+
+from simulator.engine.action import Action
+from simulator.importers import logs, proxies
+from simulator.runs.management.scenario_files import document_in
+from simulator.runs.management.wrong_files import explain_failure, reject_other_kind
+from simulator.runs.overrides import overridden
+from simulator.runs.runs.creation import checked_journal
+from simulator.runs.runs.exports import recordings_in
+from simulator.scenarios.checked import loaded
+from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse, with_config
+from simulator.scenarios.slo_text import parse_slo
+
+LOAD_BALANCER = "load_balancer"
+
+
+@dataclass(frozen=True)
+class Options:
+    """The command line of `simulate`, by the names of its options."""
+
+    scenario: str | None = None
+    recording: str | None = None
+    mapping: str | None = None
+    today: int | None = None
+    workers: int | None = None
+    today_strategy: str | None = None
+    proxy_config: str | None = None
+    upstream: str | None = None
+    preset: str | None = None
+    pairs: Sequence[str] = ()
+    objective: str | None = None
+    seed: int | None = None
+
+
+@dataclass(frozen=True)
+class Inputs:
+    """A scenario that is ready to run. `log` and `setup` are the parsed --recording and --proxy-config.
+
+    overridden: whether --set was given.
+    """
+
+    document: ScenarioDocument
+    recordings: Mapping[str, logs.Recording] = field(default_factory=dict)
+    journal: Sequence[Action] = ()
+    seed: int | None = None
+    log: logs.Recording | None = None
+    setup: proxies.ProxySetup | None = None
+    preset: str | None = None
+    overridden: bool = False
+
+
+def read_inputs(options: Options) -> Inputs:
+    """Read every file that `options` names. Raises CommandError or Mistake with one sentence for the user."""
+    _check(options)
+    setup = _proxy_setup(options.proxy_config, options.upstream) if options.proxy_config else None
+    log = _log(options.recording, options, setup) if options.recording else None
+    exported: dict[str, object] = {}
+    document = None
+    if options.scenario is not None:
+        exported, document = _scenario(options.scenario)
+    elif log:
+        document = parse(logs.replay(log, None if log.fitted and log.fitted.servers else options.today))
+    recordings = recordings_in(exported) | ({log.key: log} if log else {})
+    if document and log:
+        document = _replaying(document, log.key)
+    if options.preset:
+        document = _with_preset(document or parse({"format": FORMAT, "system": LOAD_BALANCER}), options.preset)
+    if setup:
+        replayed = [recordings[key] for key in document.recordings() if key in recordings] if document else []
+        document = parse(dict(proxies.apply(setup, document.document() if document else None, next(iter(replayed), None))))
+    if document is None:
+        raise CommandError("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
+    document = overridden(document, options.pairs)
+    if options.objective is not None:
+        document = parse(document.document() | {"objective": parse_slo(options.objective, "--objective")})
+    journal, seed = exported.get("journal"), exported.get("seed") if options.seed is None else options.seed
+    if not isinstance(seed, int | None):
+        raise CommandError("seed must be an integer.")
+    actions = checked_journal(document, journal if isinstance(journal, list) else [])
+    return Inputs(document, recordings, actions, seed, log, setup, options.preset, bool(options.pairs))
+
+
+def _check(options: Options) -> None:
+    if options.upstream is not None and not options.proxy_config:
+        raise CommandError("--upstream chooses among the upstreams of a configuration. Add --proxy-config FILE.")
+    for flag, value in (("--workers", options.workers), ("--today-strategy", options.today_strategy)):
+        if value is not None and not options.recording:
+            raise CommandError(f"{flag} describes the setup that wrote a log, so it needs --recording LOG. To change the scenario, use "
+                               "--set, such as --set servers.0.slots=4 or --set strategy.name=least_connections.")
+    if options.scenario == options.proxy_config == "-":
+        raise CommandError("Only one of SCENARIO and --proxy-config can be read from standard input.")
+
+
+def _proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
+    """`include` directives are followed from the file's folder: on the command line, the disk is the user's own."""
+    if name == "-":
+        return proxies.read(BytesIO(sys.stdin.buffer.read(proxies.MAX_BYTES + 1)), "stdin", upstream)
+    path = Path(name)
+    with path.open("rb") as file, explain_failure(name, "proxy"):
+        return proxies.read(BytesIO(file.read(proxies.MAX_BYTES + 1)), path.name, upstream, include_root=path.absolute().parent)
+
+
+def _log(name: str, options: Options, setup: proxies.ProxySetup | None) -> logs.Recording:
+    current = setup.current() if setup else logs.CurrentSetup()
+    current = replace(current, servers=options.today or current.servers, strategy=options.today_strategy or current.strategy,
+                      workers=current.workers if options.workers is None else options.workers)
+    mapping = loaded(options.mapping) if options.mapping else None
+    if mapping is None:
+        reject_other_kind(name, "log")
+    with open(name, "rb") as file, explain_failure(name, "log"):
+        return logs.read(file, Path(name).name, mapping, servers=options.today, current=current)
+
+
+def _scenario(name: str) -> tuple[dict[str, object], ScenarioDocument]:
+    with explain_failure(name, "scenario"):
+        exported = document_in(name)
+        return exported, parse(exported["scenario"])
+
+
+def _replaying(document: ScenarioDocument, key: str) -> ScenarioDocument:
+    """`document` with the given log in place of the recording that it names. With several, it is not clear which is meant."""
+    named = document.recordings()
+    if len(named) != 1 or named == [key]:
+        return document
+
+    def renamed(value: object) -> object:
+        if isinstance(value, dict):
+            return {name: key if name == "recording" and inner == named[0] else renamed(inner) for name, inner in value.items()}
+        return [renamed(inner) for inner in value] if isinstance(value, list) else value
+
+    return parse(bare(document.document()) | {"config": renamed(document.config)})
+
+
+def _with_preset(document: ScenarioDocument, key: str) -> ScenarioDocument:
+    presets = {preset.key: preset for preset in document.facts.presets if not preset.option}
+    if not presets:
+        raise CommandError(f"--preset applies to load balancer scenarios, and this one is of the system {document.system}.")
+    if key.lower() not in presets:
+        raise CommandError(f"There is no preset {key}. The presets are: {', '.join(presets)}.")
+    return with_config(document, presets[key.lower()].config)

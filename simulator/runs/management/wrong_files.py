@@ -1,0 +1,62 @@
+"""Recognises a file that was given to the wrong option of `simulate`, and names the right one."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from django.core.management.base import CommandError
+
+from simulator.importers import logs, proxies
+from simulator.importers.uploads import kind_of_file
+from simulator.runs import Mistake
+
+_NOUNS = {"log": "a request log", "proxy": "a proxy configuration", "scenario": "a scenario", "traces": "a trace export",
+          "compose": "a Compose file"}
+_IMPORT = ("To turn it into a scenario, start `distviz run` and drop it on Tools > Import a log, or send it to "
+           "POST /api/recordings/architecture/.")
+_RIGHT_WAY = {"log": "Pass it with --recording {name}.", "proxy": "Pass it with --proxy-config {name}.",
+              "scenario": "Pass it without an option: simulate {name}.", "traces": _IMPORT, "compose": _IMPORT}
+_HEAD_BYTES = 4096
+
+
+def reject_other_kind(name: str, expected: str) -> None:
+    """Raise CommandError if the file is recognisably of another kind than `expected`: "log", "proxy" or "scenario"."""
+    _reject(name, _kind(Path(name)), expected)
+
+
+@contextmanager
+def explain_failure(name: str, expected: str) -> Iterator[None]:
+    """Replace an error in reading the file with a better one if it is of another kind."""
+    try:
+        yield
+    except Mistake as error:
+        if error.field != "upstream":
+            kind = _kind(Path(name))
+            _reject(name, "log" if kind is None and expected != "log" and _is_log(Path(name)) else kind, expected)
+        raise
+
+
+def _reject(name: str, kind: str | None, expected: str) -> None:
+    if kind not in (None, expected):
+        raise CommandError(f"{name} looks like {_NOUNS[str(kind)]}, not {_NOUNS[expected]}. {_RIGHT_WAY[str(kind)].format(name=name)}")
+
+
+def _kind(path: Path) -> str | None:
+    if not path.is_file():  # a pipe can be read only once
+        return None
+    with path.open("rb") as file:
+        head = file.read(_HEAD_BYTES)
+        if head.lstrip(b"\xef\xbb\xbf \t\r\n").startswith(b"{") and (b'"distviz-scenario/' in head or b'"distviz-run/' in head):
+            return "scenario"
+        file.seek(0)
+        return "proxy" if proxies.product_of(file, path.name) else kind_of_file(file, path.name)
+
+
+def _is_log(path: Path) -> bool:
+    if not path.is_file():
+        return False
+    with path.open("rb") as file:
+        try:
+            return logs.read(file, path.name).rows > 1
+        except Mistake:
+            return False

@@ -1,0 +1,1 @@
+"""Measures real NGINX, HAProxy, etcd and Mosquitto, and compares the simulator with them: `make validate`."""

@@ -1,0 +1,183 @@
+"""Simulates the measured setups as a user would, from their configuration files, and sets the results against the real ones."""
+
+import json
+import tempfile
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from statistics import median
+
+from simulator.runs.management.simulation_inputs import Inputs, Options, read_inputs
+from simulator.runs.overrides import overridden
+from simulator.scenarios import play
+from simulator.scenarios.document import FORMAT, ScenarioDocument
+from simulator.scenarios.recordings.prediction import predict
+from tests.validation import store
+from tests.validation.cases import Family
+from tests.validation.rig.proxy import DRAIN_S
+from tests.validation.setups import Setup
+
+SEEDS = 15
+REPLAY_TOLERANCE = 0.10
+FEW_FAILURES = 5
+"""Counts of failures may always differ by this many: 10 % of a small count is less than one request."""
+PREDICTION_TOLERANCE = 0.15
+TRUST_TOLERANCE = 0.25
+
+MAPPING = {"format": "csv", "header": True, "delimiter": ",", "time": "arrival_s", "time_unit": "s", "demand": "work_s",
+           "demand_factor": 1, "path": "path", "client": "client"}
+
+Measurements = Mapping[str, store.Measurement]
+
+
+class ObsoleteMeasurementError(Exception):
+    """A case has no stored measurement, or was changed after it was measured."""
+
+
+@dataclass(frozen=True)
+class Figure:
+    """One figure: its value in each real run, and the simulator's."""
+
+    runs: tuple[float, ...]
+    simulated: float
+    interval: tuple[float, float] | None = None
+
+    @property
+    def real(self) -> float:
+        return median(self.runs)
+
+    @property
+    def error(self) -> float:
+        return self.simulated / self.real - 1 if self.real else float("inf") if self.simulated else 0.0
+
+    @property
+    def matches(self) -> bool:
+        return abs(self.error) <= REPLAY_TOLERANCE or min(self.runs) <= self.simulated <= max(self.runs)
+
+    @property
+    def covered(self) -> bool:
+        return self.interval is not None and self.interval[0] <= self.real <= self.interval[1]
+
+
+@dataclass(frozen=True)
+class Replay:
+    setup: Setup
+    p50: Figure
+    p99: Figure
+    failed: Figure
+    answered_by: tuple[Figure, ...]
+
+    @property
+    def failures_match(self) -> bool:
+        return self.failed.matches or abs(self.failed.simulated - self.failed.real) <= FEW_FAILURES
+
+    @property
+    def matches(self) -> bool:
+        return self.p50.matches and self.p99.matches and self.failures_match
+
+
+@dataclass(frozen=True)
+class Forecast:
+    """A prediction from an access log. `changed` is False for the setup that wrote the log."""
+
+    setup: Setup
+    changed: bool
+    p50: Figure
+    p99: Figure
+    trusted: bool
+
+    @property
+    def largest_error(self) -> float:
+        return max(abs(self.p50.error), abs(self.p99.error))
+
+    @property
+    def matches(self) -> bool:
+        return self.largest_error <= PREDICTION_TOLERANCE
+
+    @property
+    def covered(self) -> bool:
+        return self.p50.covered and self.p99.covered
+
+    @property
+    def wrongly_trusted(self) -> bool:
+        return self.trusted and self.largest_error > TRUST_TOLERANCE
+
+
+def rig_overhead_ms(setup: Setup, measurements: Measurements) -> float:
+    """The median time that a request spent outside its server. Where that includes HAProxy's queue, the median of all runs is used."""
+    queues = any("maxconn" in server.options for server in setup.servers)
+    sources = measurements.values() if queues else [_measurement(setup, measurements)]
+    return round(median(run["overhead_ms"] for measurement in sources for run in measurement.get("runs", ())), 0 if queues else 1)
+
+
+def replay(setup: Setup, measurements: Measurements, seeds: int = SEEDS, pairs: Sequence[str] = ()) -> Replay:
+    """Simulate the true arrivals and work, with the load balancer read from its configuration file. `pairs` are as for --set."""
+    runs = _measurement(setup, measurements)["runs"]
+    inputs = replay_inputs(setup, measurements, pairs)
+    summaries = [play.simulate(inputs.document, seed, (), inputs.recordings) for seed in range(1, seeds + 1)]
+
+    def latency(name: str) -> Figure:
+        return Figure(tuple(run[f"{name}_ms"] for run in runs), median(summary["latency_ms"][name] or 0 for summary in summaries))
+
+    failed = Figure(tuple(run["failed"] for run in runs), median(summary["sent"] - summary["ok"] for summary in summaries))
+    answered_by = tuple(Figure(tuple(run["answered_by"][i] for run in runs), median(summary["servers"][i]["ok"] for summary in summaries))
+                        for i in range(len(setup.servers)))
+    return Replay(setup, latency("p50"), latency("p99"), failed, answered_by)
+
+
+def replay_inputs(setup: Setup, measurements: Measurements, pairs: Sequence[str] = ()) -> Inputs:
+    """`simulate SCENARIO --proxy-config FILE --recording REQUESTS`. The scenario says nothing about the load balancer."""
+    scenario = {
+        "format": FORMAT, "system": "load_balancer", "duration_s": setup.seconds + DRAIN_S,
+        "config": {"arrivals": {"law": "recorded", "recording": "0" * 16}, "service": {"law": "recorded"},
+                   "client_delay": {"law": "constant", "delay_ms": rig_overhead_ms(setup, measurements) / 2},
+                   "servers": [{"count": 1, "speed": server.speed, "slots": server.workers} for server in setup.servers]},
+        "actions": [{"at_ns": round(at_s * 1e9), "kind": kind, "target": f"server-{server}"} for at_s, kind, server in setup.faults]}
+    with tempfile.TemporaryDirectory() as folder:
+        return read_inputs(Options(
+            scenario=_file(folder, "scenario.json", json.dumps(scenario).encode()), proxy_config=_config(folder, setup, measurements),
+            recording=_file(folder, "requests.csv", setup.requests_csv().encode()), mapping=json.dumps(MAPPING), pairs=pairs))
+
+
+def forecasts(family: Family, measurements: Measurements) -> Iterator[Forecast]:
+    """`simulate --proxy-config FILE --recording LOG --workers N` for today's setup, then with --set for each change."""
+    with tempfile.TemporaryDirectory() as folder:
+        today = read_inputs(Options(proxy_config=_config(folder, family.today, measurements), workers=family.today.servers[0].workers,
+                                    recording=_file(folder, "access.log", store.access_log(family.today.name))))
+    for setup in family.setups:
+        runs = _measurement(setup, measurements)["runs"]
+        prediction = predict(overridden(today.document, _changes(family.today, setup, today.document, measurements)), today.recordings)
+        if prediction is None:
+            raise AssertionError(f"{setup.name}: the simulator made no prediction from the log")
+        result = prediction.document()
+        p50, p99 = (Figure(tuple(run[name] for run in runs), result[name]["value"], (result[name]["low"], result[name]["high"]))
+                    for name in ("p50_ms", "p99_ms"))
+        yield Forecast(setup, setup is not family.today, p50, p99, result["trusted"])
+
+
+def _changes(today: Setup, wanted: Setup, document: ScenarioDocument, measurements: Measurements) -> list[str]:
+    """The --set options that turn today's scenario into the wanted setup. Servers are added and removed at the end."""
+    if wanted.balance != today.balance:
+        with tempfile.TemporaryDirectory() as folder:
+            strategy = read_inputs(Options(proxy_config=_config(folder, wanted, measurements))).document.config["strategy"]
+        return [f"strategy={json.dumps(strategy)}"]
+    *others, last = document.config["servers"]
+    count = last["count"] + len(wanted.servers) - len(today.servers)
+    return [f"servers={json.dumps([*others, last | {'count': count}] if count else others)}"]
+
+
+def _measurement(setup: Setup, measurements: Measurements) -> store.Measurement:
+    measurement = measurements.get(setup.name)
+    if measurement is None or measurement["fingerprint"] != setup.fingerprint():
+        raise ObsoleteMeasurementError(f"{setup.name} was not measured as it is now defined. Run: make validate ONLY={setup.name}")
+    return measurement
+
+
+def _config(folder: str, setup: Setup, measurements: Measurements) -> str:
+    return _file(folder, setup.config_name, setup.config(_measurement(setup, measurements)["port"]).encode())
+
+
+def _file(folder: str, name: str, content: bytes) -> str:
+    path = Path(folder) / name
+    path.write_bytes(content)
+    return str(path)

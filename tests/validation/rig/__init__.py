@@ -1,0 +1,1 @@
+"""Runs the real programs on loopback. Nothing here imports the simulator."""

@@ -1,0 +1,110 @@
+"""One run of a setup: an open-loop client sends its requests through the real proxy."""
+
+import math
+import random
+import socket
+import tempfile
+import time
+from contextlib import ExitStack
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from statistics import fmean, median
+from typing import TypedDict
+
+from tests.validation.rig.backend import Backend
+from tests.validation.rig.loop import Loop, header, read_head
+from tests.validation.rig.programs import check_alive, running
+from tests.validation.setups import HOST, Request, Setup
+
+DRAIN_S = 65
+"""How long after the last arrival a response may take: more than the proxies' timeouts."""
+ARGUMENTS = {"nginx": ["-p", "./", "-c", "nginx.conf", "-e", "error.log"], "haproxy": ["-db", "-f", "haproxy.cfg"]}
+
+
+class Figures(TypedDict):
+    sent: int
+    failed: int
+    mean_ms: float
+    p50_ms: float
+    p99_ms: float
+    answered_by: list[int]
+    client_late_p99_ms: float
+    overhead_ms: float
+
+
+@dataclass(frozen=True)
+class Response:
+    """A successful response. Latency counts from the planned arrival; overhead is the part not spent at the server."""
+
+    latency_ms: float
+    overhead_ms: float
+    server: int
+
+
+class Client:
+    def __init__(self, loop: Loop, port: int, start: float) -> None:
+        self.loop, self.port, self.start = loop, port, start
+        self.late_ms: list[float] = []
+        self.responses: list[Response] = []
+        self.finished = 0
+
+    def send(self, request: Request) -> None:
+        self.late_ms.append(self._ms_since(request))
+        sock = socket.socket()
+        self.loop.watch(sock, partial(self._receive, request))
+        if request.client != HOST:
+            sock.bind((request.client, 0))
+        sock.connect((HOST, self.port))
+        head = f"GET {request.path} HTTP/1.1\r\nHost: shop\r\nUser-Agent: load\r\nX-Work: {request.work_s}\r\nConnection: close\r\n\r\n"
+        sock.send(head.encode())
+
+    def _receive(self, request: Request, sock: socket.socket) -> None:
+        head, latency_ms = read_head(sock), self._ms_since(request)
+        self.loop.close(sock)
+        self.finished += 1
+        if head[9:12] == b"200":
+            self.responses.append(Response(latency_ms, latency_ms - 1000 * float(header(head, b"x-spent")), int(header(head, b"x-server"))))
+
+    def _ms_since(self, request: Request) -> float:
+        return (time.monotonic() - self.start - request.at_s) * 1000
+
+
+def run(setup: Setup, port: int) -> tuple[Figures, bytes]:
+    """The figures that the client saw, and the proxy's access log."""
+    requests, loop = setup.requests(), Loop()
+    with ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="distviz-validate-")))
+        stack.callback(loop.shut_down)
+        backends = [Backend(loop, number, server, port + 1 + number) for number, server in enumerate(setup.servers)]
+        for backend in backends:
+            stack.callback(backend.close)
+        (folder / setup.config_name).write_text(setup.config(port))
+        log = stack.enter_context((folder / "access.log").open("ab"))
+        with running(setup.proxy, ARGUMENTS[setup.proxy], folder, stdout=log) as process:
+            client = Client(loop, port, time.monotonic() + 3 + 3 * random.random())  # at any phase of the health checks
+            loop.at(client.start - 0.1, partial(check_alive, process, folder))
+            for request in requests:
+                loop.at(client.start + request.at_s, partial(client.send, request))
+            for fault in setup.faults:
+                loop.at(client.start + fault.at_s, getattr(backends[fault.server], fault.kind))
+            deadline = client.start + setup.seconds + DRAIN_S
+            loop.run(lambda: client.finished == len(requests) or time.monotonic() > deadline)
+            time.sleep(0.3)  # the proxy logs a request after it has responded
+            check_alive(process, folder)
+        return _figures(client, len(backends)), (folder / "access.log").read_bytes()
+
+
+def percentile(values: list[float], share: float) -> float:
+    """Nearest rank."""
+    return sorted(values)[math.ceil(share * len(values)) - 1]
+
+
+def _figures(client: Client, servers: int) -> Figures:
+    latencies = [response.latency_ms for response in client.responses]
+    return Figures(
+        sent=len(client.late_ms), failed=len(client.late_ms) - len(latencies), mean_ms=round(fmean(latencies), 1),
+        p50_ms=round(percentile(latencies, 0.5), 1), p99_ms=round(percentile(latencies, 0.99), 1),
+        answered_by=[sum(response.server == number for response in client.responses) for number in range(servers)],
+        client_late_p99_ms=round(percentile(client.late_ms, 0.99), 1),
+        overhead_ms=round(median(response.overhead_ms for response in client.responses), 1))

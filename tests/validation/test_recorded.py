@@ -1,0 +1,76 @@
+"""Replays stored measurements of real NGINX, HAProxy, etcd and Mosquitto. None of them has to be installed."""
+
+from dataclasses import replace
+
+import pytest
+
+from tests.validation import compare, protocols, report, store
+from tests.validation.cases import FAMILIES, SETUPS
+from tests.validation.compare import Figure, Forecast
+
+MEASUREMENTS = store.load()
+
+
+@pytest.mark.quick_rows("a5-haproxy-tcpcheck")
+@pytest.mark.parametrize("name", ["a3-nginx-rr", "a5-haproxy-tcpcheck", "a6-haproxy-maxconn-rr", "a9-nginx-one-server"])
+def test_one_seed_matches_the_real_proxy(name):
+    assert compare.replay(SETUPS[name], MEASUREMENTS, seeds=1).matches
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("name", ["a1-nginx-least", "a3-haproxy-two", "a4-haproxy", "a5-nginx", "a6-nginx-backup", "a7-nginx-4workers",
+                                  "n1-haproxy-fastinter", "n5-haproxy-timeout-queue", "n7-nginx-consistent-skewed", "n7-haproxy-source"])
+def test_the_published_row_is_current(name):
+    row = report.replay_row(compare.replay(SETUPS[name], MEASUREMENTS))
+    assert row in report.PAGE.read_text(encoding="utf-8").splitlines(), "Results have changed. Run: make validate RECORDED=1"
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize(("name", "wrong_option"), [
+    ("a3-nginx-rr", "strategy.name=round_robin"),
+    ("a4-haproxy-redispatch", "retries.target=same"),
+    ("a5-haproxy-tcpcheck", "health.connect_only=false"),
+    ("a6-haproxy-maxconn-rr", "queue.on=false"),
+    ("n7-nginx-hash-skewed", "strategy.name=random"),
+])
+def test_a_planted_wrong_option_is_a_miss(name, wrong_option):
+    assert compare.replay(SETUPS[name], MEASUREMENTS, seeds=5).matches
+    wrong = compare.replay(SETUPS[name], MEASUREMENTS, seeds=5, pairs=[wrong_option])
+    assert not wrong.matches and report.replay_row(wrong).endswith("| **no** |")
+
+
+@pytest.mark.proof
+def test_predictions_from_a_real_haproxy_log():
+    family = next(family for family in FAMILIES if family.name == "b-haproxy")
+    forecasts = list(compare.forecasts(family, MEASUREMENTS))
+    assert [(forecast.matches, forecast.covered) for forecast in forecasts] == [(True, True)] * 4
+
+
+@pytest.mark.proof
+def test_raft_failover_matches_etcd_at_the_median():
+    assert protocols.failover(MEASUREMENTS[store.ETCD]["failover_ms"], seeds=100)["p50"].matches
+
+
+@pytest.mark.proof
+def test_the_broker_queues_as_many_messages_as_mosquitto():
+    assert [figure.matches for figure in protocols.backlog(MEASUREMENTS[store.MOSQUITTO]["delivered"]).values()] == [True] * 3
+
+
+def test_a_changed_case_must_be_measured_again():
+    with pytest.raises(compare.ObsoleteMeasurementError, match="make validate ONLY=a2-nginx-rr"):
+        compare.replay(replace(SETUPS["a2-nginx-rr"], balance="least_conn"), MEASUREMENTS)
+
+
+@pytest.mark.parametrize(("runs", "simulated", "matches"), [
+    ((100,), 109, True), ((100,), 111, False), ((100,), 89, False), ((70, 100, 130), 125, True), ((70, 100, 130), 131, False),
+    ((0,), 0, True), ((0,), 1, False)])
+def test_a_figure_matches_within_ten_percent_or_the_real_spread(runs, simulated, matches):
+    assert Figure(runs, simulated).matches == matches
+
+
+@pytest.mark.parametrize(("p99", "expected"), [
+    (Figure((100,), 114, (90, 130)), (True, True, False)), (Figure((100,), 120, (105, 130)), (False, False, False)),
+    (Figure((100,), 74, (50, 110)), (False, True, True))])
+def test_the_worse_figure_decides_about_a_prediction(p99, expected):
+    forecast = Forecast(SETUPS["b-nginx-least"], True, Figure((50,), 50, (45, 55)), p99, trusted=True)
+    assert (forecast.matches, forecast.covered, forecast.wrongly_trusted) == expected
