@@ -32,7 +32,6 @@ def main() -> None:
     set_up_django()  # only now, so that the measuring processes are forked from a small one
     from tests.validation import compare, report
 
-    print("Simulating every case.", flush=True)
     try:
         results = report.compare_all(store.load())
     except compare.ObsoleteMeasurementError as error:

@@ -40,9 +40,16 @@ class Results:
 
 
 def compare_all(measurements: Measurements) -> Results:
-    return Results(measurements, [compare.replay(setup, measurements) for setup in REPLAYS],
-                   [forecast for family in FAMILIES for forecast in compare.forecasts(family, measurements)],
-                   protocols.failover(measurements[store.ETCD]["failover_ms"]),
+    """Simulate every case, and print each row when it is known."""
+    replays, forecasts = [], []
+    for setup in REPLAYS:
+        replays.append(compare.replay(setup, measurements))
+        print(replay_row(replays[-1]), flush=True)
+    for family in FAMILIES:
+        for forecast in compare.forecasts(family, measurements):
+            forecasts.append(forecast)
+            print(forecast_row(forecast), flush=True)
+    return Results(measurements, replays, forecasts, protocols.failover(measurements[store.ETCD]["failover_ms"]),
                    protocols.backlog(measurements[store.MOSQUITTO]["delivered"]))
 
 

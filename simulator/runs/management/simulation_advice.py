@@ -12,6 +12,7 @@ from simulator.scenarios.recordings.prediction import predict
 REFUSED_SHOWN = 3
 UNUSED_LOG = ("The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add "
               """--set 'arrivals={{"law": "recorded", "recording": "{key}"}}' --set service.law=recorded.""")
+NOT_VALIDATED = "Not validated: the model of this product follows its documentation and was never measured against it."
 FIGURES = ("p50_ms", "p99_ms", "mean_ms", "failed")
 
 
@@ -81,7 +82,7 @@ def _report_section(report: proxies.Report[str]) -> str:
 
 def _validation(product: str) -> dict[str, object]:
     measured = validation.measured_error(product)
-    return measured.document() if measured else {"key": product, "sentence": str(validation.NOT_VALIDATED)}
+    return measured.document() if measured else {"key": product, "sentence": NOT_VALIDATED}
 
 
 def _prediction_lines(prediction: dict[str, object]) -> Iterator[str]:

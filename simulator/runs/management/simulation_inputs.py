@@ -122,7 +122,9 @@ def _log(name: str, options: Options, setup: proxies.ProxySetup | None) -> logs.
 def _scenario(name: str) -> tuple[dict[str, object], ScenarioDocument]:
     with explain_failure(name, "scenario"):
         exported = document_in(name)
-        return exported, parse(exported["scenario"])
+        scenario = exported["scenario"]
+        assert isinstance(scenario, dict)
+        return exported, parse(scenario)
 
 
 def _replaying(document: ScenarioDocument, key: str) -> ScenarioDocument:
