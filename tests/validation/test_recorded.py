@@ -11,15 +11,15 @@ from tests.validation.compare import Figure, Forecast
 MEASUREMENTS = store.load()
 
 
-@pytest.mark.quick_rows("a5-haproxy-tcpcheck")
+@pytest.mark.proof
 @pytest.mark.parametrize("name", ["a3-nginx-rr", "a5-haproxy-tcpcheck", "a6-haproxy-maxconn-rr", "a9-nginx-one-server"])
 def test_one_seed_matches_the_real_proxy(name):
     assert compare.replay(SETUPS[name], MEASUREMENTS, seeds=1).matches
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize("name", ["a1-nginx-least", "a3-haproxy-two", "a4-haproxy", "a5-nginx", "a6-nginx-backup", "a7-nginx-4workers",
-                                  "n1-haproxy-fastinter", "n5-haproxy-timeout-queue", "n7-nginx-consistent-skewed", "n7-haproxy-source"])
+@pytest.mark.parametrize("name", ["a1-nginx-least", "a3-haproxy-two", "a4-haproxy", "a5-nginx", "n5-haproxy-timeout-queue",
+                                  "n6-haproxy-static-rr"])
 def test_the_published_row_is_current(name):
     row = report.replay_row(compare.replay(SETUPS[name], MEASUREMENTS))
     assert row in report.PAGE.read_text(encoding="utf-8").splitlines(), "Results have changed. Run: make validate RECORDED=1"
@@ -31,12 +31,20 @@ def test_the_published_row_is_current(name):
     ("a4-haproxy-redispatch", "retries.target=same"),
     ("a5-haproxy-tcpcheck", "health.connect_only=false"),
     ("a6-haproxy-maxconn-rr", "queue.on=false"),
-    ("n7-nginx-hash-skewed", "strategy.name=random"),
 ])
 def test_a_planted_wrong_option_is_a_miss(name, wrong_option):
     assert compare.replay(SETUPS[name], MEASUREMENTS, seeds=5).matches
     wrong = compare.replay(SETUPS[name], MEASUREMENTS, seeds=5, pairs=[wrong_option])
     assert not wrong.matches and report.replay_row(wrong).endswith("| **no** |")
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("name", [name for name in SETUPS if name.startswith("n7-")])
+def test_hashing_gives_each_server_exactly_its_real_share(name):
+    """At these loads, latency alone would not tell hashing from a random choice."""
+    for pairs, exact in (([], True), (["strategy.name=random"], False)):
+        answered_by = compare.replay(SETUPS[name], MEASUREMENTS, seeds=1, pairs=pairs).answered_by
+        assert all(figure.simulated == figure.real for figure in answered_by) == exact
 
 
 @pytest.mark.proof

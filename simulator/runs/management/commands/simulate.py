@@ -9,7 +9,7 @@ from django.core.management.base import BaseCommand, CommandError
 from simulator.runs import Mistake
 from simulator.runs.management.options import add_systems, use_systems
 from simulator.runs.management.scenario_files import check_name, document_in  # noqa: F401  a released name
-from simulator.scenarios.slo_text import EXAMPLE, parse_slo
+from simulator.scenarios.slo_text import EXAMPLE
 
 if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
     from simulator.scenarios.document import ScenarioDocument
