@@ -16,7 +16,7 @@ from simulator.scenarios.recordings import fit_notes, rotation
 from simulator.scenarios.recordings.by_server import fit_by_server
 from simulator.scenarios.recordings.calibration import Calibration, Estimated, compared, held_out
 from simulator.scenarios.recordings.columns import parts
-from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, in_flight
+from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, in_flight, level, shows_queueing
 from simulator.scenarios.recordings.current import CurrentSetup
 from simulator.scenarios.recordings.demand import Fit, Sample, Shape, fits, replay, rescaled, sample, shuffle
 from simulator.scenarios.recordings.fitted import Explanation, Fitted, Group
@@ -108,7 +108,9 @@ def _by_server(log: Requests, current: CurrentSetup, named: bool = True) -> Work
     found = fit_by_server(log, current, named)
     if found is None:
         return None
-    source = "reconstructed" if found.queues else "upstream" if _known(log.upstream_ns) else "response"
+    source = "fitted" if current.servers and not named else "reconstructed"
+    if not found.queues:
+        source = "upstream" if _known(log.upstream_ns) else "response"
     return Work(found.demand_ns, source, found.calibration, found.fitted, found.notes, found.start_ns)
 
 
@@ -131,7 +133,7 @@ def _by_rotation(log: Requests, current: CurrentSetup) -> Work | None:
 def _from_upstream(log: Requests, demand: NDArray[np.int64], current: CurrentSetup, timed: bool) -> Work:
     """The upstream time as demand, unless much of it is queueing."""
     calibration = _check(log, demand, current) if timed and current.servers else None
-    estimated = _estimated(log, current) if timed else None
+    estimated = _estimated(log, current) if timed and (calibration or _includes_queueing(log, demand, current)) else None
     if estimated and not (calibration and calibration.trusted) and estimated.calibration and estimated.calibration.usable:
         return estimated
     fitted = _given(current).model_copy(update={"work_error": ERROR_WITH_SERVERS, "verdict": calibration and calibration.verdict})
@@ -139,6 +141,13 @@ def _from_upstream(log: Requests, demand: NDArray[np.int64], current: CurrentSet
         share = round(float(estimated.demand_ns.mean() / demand.mean()), 4)
         fitted = fitted.model_copy(update={"explanations": (Explanation(differs="queueing", work=share),) * (share < 1)})
     return Work(demand, "upstream", calibration, fitted, fit_notes.of_estimate(fitted))
+
+
+def _includes_queueing(log: Requests, upstream: NDArray[np.int64], current: CurrentSetup) -> bool:
+    timed_rows = _timed_rows(log)
+    observed = _sample(log, timed_rows, current)
+    times = upstream[timed_rows][observed.indices].astype(float)
+    return observed.enough and bool(times.any()) and shows_queueing(observed.concurrency, level(times, float(times.mean())))
 
 
 def _strategies(current: CurrentSetup) -> tuple[str, ...]:

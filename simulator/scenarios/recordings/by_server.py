@@ -84,7 +84,7 @@ class _Fitter:
         self._inferred = self._infer_workers()
         self._workers, self._workers_from = self._choose_workers()
         self._queues = self._workers_from != "guessed"
-        if self._queues:
+        if self._queues and not self._limit:  # a limited connection is occupied during the round trip too
             windows.deduct_transit()
             self._window = window = windows.busiest()
         self._visits, work = self._reconstructed(window, self._steps)
@@ -98,7 +98,8 @@ class _Fitter:
         window, order = self._window, np.argsort(self._visits.start - self._window.lead, kind="stable")
         transit = self._windows.transit_ns / 2
         overhead = float(np.median(window.duration - window.lead - window.visits.stay)) + transit
-        arrivals, response = (self._visits.start - window.lead)[order], (window.lead - transit + window.visits.stay + overhead)[order]
+        arrivals = (self._visits.start - window.lead)[order]
+        response = (window.lead - transit + window.visits.stay + overhead)[order]
         scale = 1.0 if disturbed else self._scale(pool, arrivals, self._work[order], response - overhead)
         estimated = Estimated(arrivals, response, scale * self._work[order], scale != 1.0, overhead)
         slowdown = -dependence(self._visits, self._work, np.ones(len(order), bool), int(pool.workers.max()))
@@ -124,7 +125,8 @@ class _Fitter:
         sizes = sorted((self._rates == rate for rate in np.unique(self._rates)), key=lambda servers: -int(requests[servers].sum()))
         if len(sizes) > MAX_SIZES or requests[sizes[-1]].sum() < MIN_REQUESTS:
             sizes = [np.ones(self._count, bool)]
-        workers, found = np.full(self._count, MAX_WORKERS), []
+        workers = np.full(self._count, MAX_WORKERS)
+        found: list[tuple[NDArray[np.bool_], Workers]] = []
         for servers in sizes:
             inferred = infer(self._window, servers, workers, self._rotating)
             if found and inferred.allows(found[0][1].best):
@@ -139,9 +141,9 @@ class _Fitter:
             if not all(found.allows(current.workers) for _servers, found in self._inferred):
                 self._notes.append(Phrase(fit_notes.OTHER_WORKERS, given=current.workers, logged=usual.best))
             return np.full(self._count, current.workers), "given"
-        if current.servers and not current.addresses and current.servers > servers and current.servers % servers == 0:
-            if usual.allows(current.servers // servers) and current.servers // servers <= MAX_WORKERS:
-                return np.full(self._count, current.servers // servers), "given"
+        each, rest = divmod(current.servers or 0, servers)
+        if each > 1 and not rest and not current.addresses and usual.allows(each):  # the user counted the workers of all servers
+            return np.full(self._count, each), "given"
         workers = np.ones(self._count, np.int64)
         for chosen, found in self._inferred:
             workers[chosen] = min(found.best, self._limit or found.best)
@@ -217,12 +219,12 @@ class _Fitter:
         if self._window.ticks is None or not self._queues:
             return 0.0
         other = self._reconstructed(self._window, min(self._steps, 2 * STEPS), seed=1)[1] * self._speeds[self._visits.server]
-        return round(min(float(np.var(other - self._work) / max(2 * np.var(self._work), 1.0)), 1.0), 3)
+        return round(min(float(np.var(other - self._work) / max(2 * float(np.var(self._work)), 1.0)), 1.0), 3)
 
     def _work_error(self, pool: Pool, unsure: float, disturbed: bool, named: bool) -> float:
         """The measured error for this kind of log, plus that of rounding to milliseconds, which includes the proxy's overhead."""
         error = 0.004 + (0.006 + 0.05 * unsure) * (self._window.ticks is not None) + 0.02 * disturbed + 0.008 * (not named)
-        error += 0.008 * bool(np.ptp(pool.speeds))
+        error += 0.008 * bool(np.ptp(pool.speeds)) + 0.012 * bool(self._limit)
         error += 0.01 * (self._window.ticks is not None and pool.strategy in server_traits.LOAD_AWARE)
         rounded = not np.any(self._window.duration % MS)
         return round(min(float(np.hypot(error, 0.5 * MS * rounded / max(float(self._work.mean()), 1.0))), 0.3), 4)

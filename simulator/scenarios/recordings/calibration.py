@@ -90,7 +90,7 @@ class Calibration:
         setup = {"servers": self.servers, "strategy": Phrase(STRATEGIES[self.strategy])}
         replay = Phrase(_WITH_WORKERS, workers=self.workers, **setup) if self.workers > 1 else Phrase(
             _GIVEN if self.given else _FOUND, **setup)
-        errors = {}
+        errors: dict[str, str] = {}
         for (name, share), allowed in zip(FIGURES.items(), self.allowance[1:], strict=True):
             error = self.replay[SHARES.index(share)] / max(self.log[SHARES.index(share)], 1.0) - 1
             errors |= {name: f"{100 * abs(error):.0f}", f"{name}_allowed": f"{100 * allowed:.0f}"}

@@ -130,8 +130,10 @@ def fits(log: Sample, servers: int | None = None, strategies: Sequence[str] = tu
     """
     if servers:
         tried = [found for strategy in strategies if (found := _fit_servers(log, servers, strategy, given=True))]
-        least = min(found.misfit for found in tried)
-        chosen = max((found for found in tried if IMPROVEMENT * found.misfit <= least), key=lambda found: found.work.sum())
+        # A fine clock would have shown round robin (rotation.py). It remains a rival, because missing lines hide it.
+        likely = [found for found in tried if found.strategy != "round_robin" or found.exact or log.clock.tick_ns or log.workers > 1]
+        least = min(found.misfit for found in likely or tried)
+        chosen = max((found for found in likely or tried if IMPROVEMENT * found.misfit <= least), key=lambda found: found.work.sum())
         return [chosen, *(found for found in tried if found is not chosen and found.misfit <= RIVAL_MISFIT * max(least, 1.0))]
     if not (log.enough and shows_queueing(log.concurrency, log.levels)):
         return []

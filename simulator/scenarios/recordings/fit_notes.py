@@ -14,7 +14,7 @@ OTHER_WORKERS = N_("You entered {given} workers per server, but the log suggests
 UNSERVED = N_("Requests that failed or reached no server: {unserved:,}. Retried requests: {retried:,}. Failed and retried requests are "
               "replayed with the service times of others, and those that the proxy answered itself with none. The replay has no faults "
               "unless you add them.")
-SERVER_FIELD = N_("To settle this, log the upstream server: $upstream_addr in NGINX, %s in HAProxy, %UPSTREAM_HOST% in Envoy.")
+SERVER_FIELD = N_("To settle this, log the upstream server: $upstream_addr in NGINX, option httplog in HAProxy, UPSTREAM_HOST in Envoy.")
 WORKERS_FIELD = N_("To settle this, enter the number of workers per server, or log the application's own processing time, such as "
                    "$upstream_http_x_runtime in NGINX.")
 CLOCK_FIELD = N_("The timestamps are coarse, so the exact arrival times were sampled. Log them in milliseconds ($msec in NGINX) for "
@@ -24,7 +24,7 @@ _OTHER_STRATEGY = N_("The log does not look like the given strategy. It looks li
 _GUESSED_STRATEGY = N_("The strategy was not given. The log fits {strategy} best; enter the strategy if that is wrong.")
 _WORKERS_FOUND = N_("Workers per server: {workers}, inferred from how requests queue at each server. Enter the number if you know it.")
 _WORKERS_AT_LEAST = N_("The servers show no queueing, so their capacity is unknown. Workers per server: {workers} assumed, from the "
-                       "highest concurrency in the log. Enter the real number before you remove servers or add load.")
+                       "concurrency in the log. Enter the real number before you remove servers or add load.")
 _WORKERS_ASSUMED = N_("One worker per server was assumed. Enter the number of workers per server if it is higher.")
 _SPEEDS = N_("The servers differ in speed: the fastest is {ratio} times as fast as the slowest.")
 _RIVALS = N_("Other setups explain the log about as well, and need {low} % to {high} % of the estimated capacity. {remedy}")

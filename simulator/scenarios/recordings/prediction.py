@@ -85,7 +85,7 @@ class Prediction:
         """The verdict."""
         if "p50_ms" not in self.figures:
             return Phrase(_UNANSWERED)
-        values = {}
+        values: dict[str, str] = {}
         for name in ("p50", "p99"):
             figure = self.figures[f"{name}_ms"]
             values |= {name: _number(figure.value), f"{name}_low": _number(figure.low), f"{name}_high": _number(figure.high)}

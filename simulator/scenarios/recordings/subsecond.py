@@ -74,4 +74,4 @@ def _pull(visits: Visits, arrivals: Indices, freeing: Indices, follows: NDArray[
     shape = max(1 / max(float(np.var(work / mean)), 0.01), 1.0)
     force = np.where(queued, (shape - 1) / np.maximum(work, size + 1.0) - shape / mean, 0.0)
     move = np.clip(size**2 / 2 * force, -size, size)
-    return np.bincount(arrivals, move, len(end)) - np.bincount(freeing, move, len(end))
+    return np.asarray(np.bincount(arrivals, move, len(end)) - np.bincount(freeing, move, len(end)), np.float64)

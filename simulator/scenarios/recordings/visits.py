@@ -93,7 +93,8 @@ class Visits:
 
     def _offsets(self) -> Floats:
         """Time shifts that keep the servers apart, so that one sort orders the requests of all of them."""
-        return self.server * (float(np.ptp(self.start)) + float(self.stay.max()) + 1.0)
+        offsets: Floats = self.server.astype(np.float64) * (float(np.ptp(self.start)) + float(self.stay.max()) + 1.0)
+        return offsets
 
     def _by_server(self, times: Floats) -> Indices:
         order = np.argsort(times, kind="stable")

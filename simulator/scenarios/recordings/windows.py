@@ -110,9 +110,9 @@ class Windows:
     def _window(self, part: slice) -> Window:
         log, rows = self._log, self.rows[part].astype(np.int64)
         origin = int(log.start_ns[rows].min())
-        duration = self._duration[rows].astype(float)
-        lead = np.zeros(len(rows)) if log.queued_ns is None else np.clip(log.queued_ns[rows], 0, duration)
-        stay = duration - lead
+        duration: Floats = self._duration[rows].astype(np.float64)
+        lead: Floats = np.zeros(len(rows)) if log.queued_ns is None else np.clip(log.queued_ns[rows], 0, duration)
+        stay: Floats = duration - lead
         if log.upstream_ns is not None:
             stay = np.where(log.upstream_ns[rows] >= 0, np.minimum(log.upstream_ns[rows], stay), stay)
         if log.attempts is not None:  # only the last attempt was at this server

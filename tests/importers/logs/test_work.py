@@ -26,7 +26,7 @@ def test_service_time_is_fitted_from_server_count(strategy, servers, load):
     truth = played(strategy, servers, load, seed=5)
     found = work_of(truth.log(), servers)
     assert off(found, truth) == pytest.approx(1, abs=0.05)
-    assert (found.source, found.calibration.trusted, found.calibration.servers) == ("fitted", True, servers)
+    assert (found.source, found.calibration.usable, found.calibration.servers) == ("fitted", True, servers)
     assert found.calibration.replay_mean == pytest.approx(truth.duration.mean(), rel=0.02)
 
 
@@ -58,10 +58,10 @@ def test_logged_service_time_takes_precedence(column):
     assert (found.source, off(found, truth)) == (column.removesuffix("_ns").replace("demand", "column"), 1)
 
 
-def test_server_count_removes_queueing_from_upstream_time():
+def test_queueing_is_removed_from_upstream_time():
     truth = played("power_of_two", 15, 0.8, seed=6)
     log = truth.log(upstream_ns=truth.duration)
-    assert work_of(log).source == "upstream"
+    assert off(work_of(log), truth) == pytest.approx(1, abs=0.15)
     assert off(work_of(log, 15), truth) == pytest.approx(1, abs=0.05)
 
 
@@ -81,14 +81,14 @@ def test_short_log_is_not_calibrated():
 
 @pytest.mark.proof
 @pytest.mark.parametrize("first", range(1, 1001, 25))
-def test_thousand_simulated_logs_are_trusted_unless_shuffled(first):
+def test_thousand_simulated_logs_are_usable_unless_shuffled(first):
     """The log does not name the strategy, so the mean service time is only within a factor of 1.5: these seeds give 0.75 to 1.33."""
     for seed in range(first, first + 25):
         draw = random.Random(seed)
         servers, strategy = draw.choice((4, 8, 15, 30)), draw.choice(("power_of_two", "round_robin", "least_connections"))
         truth = played(strategy, servers, draw.uniform(0.4, 0.8), seed)
         found = work_of(truth.log(), servers)
-        assert found.calibration.trusted and 0.67 < off(found, truth) < 1.5, (seed, strategy, servers, off(found, truth))
+        assert found.calibration.usable and 0.67 < off(found, truth) < 1.5, (seed, strategy, servers, off(found, truth))
         if seed % 5 == 0:
             busy = played("power_of_two", 8, 0.85, seed, count=6000)
             assert not work_of(busy.log(duration_ns=dealt(busy, seed)), 8).calibration.trusted, (seed, "the twin")
