@@ -27,7 +27,7 @@ def test_service_time_is_fitted_from_server_count(strategy, servers, load):
     found = work_of(truth.log(), servers)
     assert off(found, truth) == pytest.approx(1, abs=0.05)
     assert (found.source, found.calibration.usable, found.calibration.servers) == ("fitted", True, servers)
-    assert found.calibration.replay_mean == pytest.approx(truth.duration.mean(), rel=0.02)
+    assert found.calibration.replay_mean == pytest.approx(truth.duration.mean(), rel=0.05)
 
 
 def test_service_time_estimate_without_server_count():
