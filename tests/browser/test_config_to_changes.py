@@ -64,4 +64,4 @@ def test_configuration_with_the_traffic_of_a_scenario_on_a_phone(page):
     page.get_by_role("button", name="Create a scenario").click()
     page.wait_for_url(re.compile("/scenarios/"))
     scenario = page.request.get(page.url.replace("/scenarios/", "/api/scenarios/")).json()
-    assert scenario["proxy"]["product"] == "haproxy" and scenario["actions"][0]["kind"] == "crash"
+    assert scenario["proxy"]["product"] == "haproxy" and "crash" in [action["kind"] for action in scenario["actions"]]

@@ -82,9 +82,10 @@ export function packBands(bands, rows) {
 export function courseOf(trace, name) {
   const [times, values] = [[], []];
   for (const { tables: { samples } } of trace.segments()) {
+    const inProxy = name === "queued" && samples?.queued instanceof Uint32Array ? samples.pending : null; // a load balancer's own queue
     for (let row = 0; row < (samples?.t_ns.length ?? 0); row += 1) {
       times.push(samples.t_ns[row]);
-      values.push(samples[name]?.[row] ?? NaN);
+      values.push((samples[name]?.[row] ?? NaN) + (inProxy?.[row] ?? 0));
     }
   }
   return { t_ns: times, values };
