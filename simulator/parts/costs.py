@@ -3,6 +3,7 @@
 from pydantic import BaseModel
 
 from simulator.engine.clock import S
+from simulator.parts.balancing.proxy_tables import MAX_TOTAL_WEIGHT, NGINX_POINTS
 from simulator.parts.options import ActorConfig, ConstantDelay, Delay, MixedDelay, UniformDelay
 
 HEAVY_TAIL = 1.1
@@ -57,6 +58,9 @@ def lookup_table(strategy: BaseModel, total_weight: float) -> tuple[str, float, 
     options = dict(strategy)
     if "table_size" in options:
         return "table_size", options["table_size"], options["table_size"] * 4e-6
+    if options.get("method") == "consistent":
+        points = NGINX_POINTS * min(total_weight, MAX_TOTAL_WEIGHT)
+        return "method", 2 * points, points * 2e-7
     if "minimum_ring" not in options:
         return "", 0, 0
     by_servers = options["points"] * total_weight

@@ -59,7 +59,8 @@ class Recorder:
             self.touch(state, now_ns)
         if self._keep:
             in_system = int(state.cells["in_system"][0])
-            self._window.append((now_ns, in_system, self._counts(state), queued, busy, state.in_flight.sum(axis=0)))
+            pending = int((state.fronts["queued"] + state.fronts["pending"]).sum()) if queues.can_queue(state) else None
+            self._window.append((now_ns, in_system, self._counts(state), queued, busy, state.in_flight.sum(axis=0), pending))
         self.next_ns = now_ns + self._cut.sample_ns
         if now_ns < self._cut.duration_ns:
             self.next_ns = min(self.next_ns, self._cut.duration_ns)
@@ -169,7 +170,7 @@ class Recorder:
             "busy": np.array([one[4].sum() for one in self._window], "u4"),
             **{name: counts[:, i] for i, name in enumerate(("sent", "ok", "failed"))},
             **{name: latency[:, i] for i, name in enumerate(("mean_ms", "p50_ms", "p90_ms", "p99_ms"))},
-        }
+        } | ({"pending": np.array([sample[6] for sample in self._window], "u4")} if self._window and self._window[0][6] is not None else {})
 
     def _servers(self, count: int) -> dict:
         """Row-major by sample; a server that was not there yet has zeros."""

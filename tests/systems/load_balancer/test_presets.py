@@ -6,6 +6,7 @@ import pytest
 
 from simulator.engine.clock import S
 from simulator.parts.balancing.strategies import strategies
+from simulator.scenarios.document import merged
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import COVERED, PRESETS
 from tests.systems.load_balancer.twins import balancer
@@ -16,7 +17,8 @@ AN_HOUR = 3_600_000.0  # what is not there by default never notices
 DOCUMENTED = {
     # api/envoy/config/cluster/v3/{cluster,circuit_breaker,outlier_detection}.proto, api/envoy/config/route/v3/route_components.proto
     "envoy": {
-        "strategy.name": ("lb_policy", "round_robin"), "panic_share": ("healthy_panic_threshold", 0.5),
+        "strategy.name": ("lb_policy", "smooth_weighted_round_robin"), "equal_weights": ("load_balancing_weight", True),
+        "panic_share": ("healthy_panic_threshold", 0.5),
         "breakers.max_requests": ("max_requests", 1024), "breakers.max_retries": ("max_retries", 3),
         "retries.retries": ("retry_policy", 0), "timeout_ms": ("RouteAction, timeout", 15_000.0),
         "health.on": ("health_checks", False), "detection_ms": ("health_checks", AN_HOUR), "outliers.on": ("outlier_detection", False),
@@ -26,13 +28,15 @@ DOCUMENTED = {
         "strategy.name": ("balance", "power_of_two"), "strategy.choices": ("balance random", 2), "strategy.replacement": ("balance random", True),
         "health.on": ("check", True), "health.interval_ms": ("inter", 2000.0), "health.timeout_ms": ("timeout check", 2000.0),
         "health.rise": ("rise", 2), "health.fall": ("fall", 3), "retries.retries": ("retries", 3), "retries.retry_on": ("retry-on", ["refused"]),
-        "retries.backoff_ms": ("retries", 1000.0), "retries.backoff_most_ms": ("retries", 1000.0),
+        "retries.wait_ms": ("retries", 1000.0), "retries.backoff_ms": ("retries", 0.0), "retries.target": ("option redispatch", "same"),
+        "health.after_result": ("inter", True), "health.connect_only": ("check", True), "health.fail_on_refusal": ("check", True),
+        "equal_weights": ("weight", True), "first_backup_only": ("option allbackups", True), "queue.on": ("maxconn", True),
     },
     # nginx.org/en/docs/http/ngx_http_upstream_module.html#server, ngx_http_proxy_module.html#proxy_next_upstream
     "nginx": {
-        "strategy.name": ("upstream", "round_robin"), "outliers.on": ("max_fails", True), "outliers.consecutive": ("max_fails", 1),
-        "outliers.base_ejection_ms": ("fail_timeout", 10_000.0), "outliers.max_ejection_ms": ("fail_timeout", 10_000.0),
-        "outliers.interval_ms": ("fail_timeout", 100.0), "outliers.max_ejection_share": ("max_fails", 1.0), "outliers.success_rate": ("max_fails", False),
+        "strategy.name": ("upstream", "smooth_weighted_round_robin"), "equal_weights": ("weight", True), "passive.on": ("max_fails", True),
+        "passive.max_fails": ("max_fails", 1), "passive.fail_timeout_ms": ("fail_timeout", 10_000.0),
+        "retries.target": ("proxy_next_upstream", "untried"),
         "retries.retries": ("proxy_next_upstream_tries", 10), "retries.retry_on": ("proxy_next_upstream", ["timeout", "crashed", "refused"]),
         "retries.backoff_ms": ("proxy_next_upstream", 0.0), "retries.try_timeout_ms": ("proxy_read_timeout", 60_000.0),
         "detection_ms": ("ngx_http_upstream_hc_module", AN_HOUR),
@@ -125,7 +129,8 @@ def test_every_default_of_a_strategy_is_what_its_source_says(strategy, values, s
 @pytest.mark.parametrize("preset", PRESETS, ids=lambda preset: preset.key)
 def test_a_preset_says_all_of_what_it_covers_so_that_nothing_is_left_of_another(preset):
     assert set(preset.config) == set(COVERED)
-    assert laid(preset.config).model_dump(mode="json", include=set(COVERED)) == preset.config
+    for other in PRESETS:
+        assert laid(merged(other.config, preset.config)) == laid(preset.config), other.key
 
 
 @pytest.mark.parametrize("preset", PRESETS, ids=lambda preset: preset.key)
@@ -138,7 +143,8 @@ def test_every_preset_runs(preset):
 def test_presets_are_what_the_products_do_by_default():
     configs = {key: laid(preset.config) for key, preset in BY_KEY.items()}
     assert {key: config.strategy.name for key, config in configs.items()} == {
-        "envoy": "round_robin", "haproxy": "power_of_two", "nginx": "round_robin", "alb": "round_robin", "nlb": "random"}
+        "envoy": "smooth_weighted_round_robin", "haproxy": "power_of_two", "nginx": "smooth_weighted_round_robin",
+        "alb": "round_robin", "nlb": "random"}
     assert {key: config.health.on for key, config in configs.items()} == {
         "envoy": False, "haproxy": True, "nginx": False, "alb": True, "nlb": True}
     assert (configs["envoy"].breakers.max_requests, configs["envoy"].breakers.max_retries, configs["envoy"].panic_share) == (1024, 3, 0.5)

@@ -99,16 +99,20 @@ class Upstream:
     # For the Proxy
 
     def options_of(self, server: int):
+        """The options of a server's group."""
         return self.servers[server].options
 
     def rotation(self, b: int) -> list[int]:
+        """The servers that balancer b may choose."""
         return self._eligible(b)
 
     def healthy_backups(self, b: int) -> list[int]:
+        """The backup servers that balancer b would use."""
         backups = [index for index in self._healthy(b) if self.servers[index].options.backup]
         return backups[:1] if self.proxy.config.first_backup_only else backups
 
     def servers_on_route(self, attempt) -> list[int]:
+        """Set an attempt's route and return its servers."""
         eligible, attempt.route = self._eligible(attempt.balancer), 0
         if attempt.group is not None:
             attempt.route = 1 + self._own_groups.index(attempt.group)
@@ -116,9 +120,11 @@ class Upstream:
         return eligible if self._routed else self._in_zone(attempt.balancer, attempt, eligible)
 
     def hash_key(self, attempt) -> int:
+        """The value that strategies hash."""
         return self._sources[1][attempt.k] if attempt.k < len(self._sources[1]) else attempt.source
 
     def ask_strategy(self, attempt, candidates: list[int]) -> int:
+        """The server of the attempt's connection, or else the strategy's choice."""
         b, pinned = attempt.balancer, self._pinned(attempt, candidates)
         if self._strategy.build and self._strategy.table_use == "whole":
             candidates = self._eligible(b)
@@ -128,6 +134,7 @@ class Upstream:
             self._shared[attempt.route][b], self._params, self._keys["strategy"]))
 
     def send_to(self, attempt, server: int) -> None:
+        """Send an attempt to a server."""
         b = attempt.balancer
         if not self._has_room(b, server):
             return self.fail(attempt, OVERFLOW)
@@ -140,10 +147,12 @@ class Upstream:
         self._take_connection(attempt)
 
     def fail(self, attempt, outcome: int) -> None:
+        """End an attempt at the balancer."""
         attempt.answer = outcome
         self._pass_on(attempt)
 
     def stop_timeout(self, attempt) -> None:
+        """Cancel the balancer's per-attempt timeout."""
         if not self._at_client:
             attempt.try_timer = 0
 
@@ -163,4 +172,5 @@ class Upstream:
         return False
 
     def after(self, ns: int, event) -> None:
+        """Schedule an event."""
         self._soon(ns, lambda _push, _what: event(), None)
