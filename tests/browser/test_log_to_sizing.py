@@ -66,7 +66,7 @@ def test_ingress_log_to_sizing_report_with_calibration_and_slo(page, tmp_path):
     hand.done += 2  # the button, and the file
     expect(page.get_by_label("Format", exact=True)).to_have_value("ingress_nginx")
     hand.type("Current number of servers", "15")
-    expect(page.get_by_text("The model is reliable.").or_(page.get_by_text("Use this model to rank strategies"))).to_be_visible()
+    expect(page.locator(".calibration")).to_contain_text(re.compile("on 15 servers.* matches latencies that it was not fitted to"))
     hand.click("button", "Import")
     page.wait_for_url(re.compile("/recordings/[0-9a-f]{16}/"))
     hand.click("link", "How many servers are needed?")
