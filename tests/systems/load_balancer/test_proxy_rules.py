@@ -10,7 +10,7 @@ from simulator.engine.clock import MS, S
 from simulator.scenarios.document import merged
 from simulator.systems.load_balancer.config.presets import PRESETS
 from simulator.systems.load_balancer.layout import OK, OVERFLOW, REFUSED
-from tests.systems.load_balancer.twins import balancer, do, requests
+from tests.systems.load_balancer.twins import balancer, do, live, requests
 
 pytestmark = pytest.mark.proof
 
@@ -21,12 +21,13 @@ ROUND_ROBIN = {"strategy": {"name": "smooth_weighted_round_robin"}}
 
 
 def simulate(product, options, seconds, faults=(), seed=1):
-    """The finished attempts of a run with a product's preset. faults: (second, kind, server)."""
+    """The finished attempts of a run with a product's preset, and those left at a paused server. faults: (second, kind, server)."""
     run = balancer(merged(PRESET[product] | STEADY, options), seconds * S, seed)
     for second, kind, server in faults:
         assert not do(run, round(second * S), kind, f"server-{server}")
     run.advance(seconds * S)
-    return requests(run)
+    paused = {server for _second, kind, server in faults if kind == "pause"}
+    return requests(run) + [row for row in live(run) if row["server"] in paused]
 
 
 def by_request(attempts):
@@ -120,7 +121,7 @@ def test_nginx_probes_a_hanging_server_with_one_request_per_fail_timeout(seed):
     attempts = simulate("nginx", {"retries": {"try_timeout_ms": 2000}}, 60, [(5, "pause", 1)], seed)
     times = [time for time in sent_to(attempts, 1) if time > 8]
     assert len(times) >= 3 and all(12 < later - earlier <= 13.1 for earlier, later in pairwise(times))
-    assert all(rows[0]["outcome"] == OK for rows in by_request(attempts) if rows[0]["attempt"] == 0)
+    assert {row["outcome"] for row in attempts if row["attempt"] == 0 and row["sent"] < 57 * S} == {OK}
 
 
 def test_nginx_counts_up_to_max_fails_and_one_success_restores_the_server():
