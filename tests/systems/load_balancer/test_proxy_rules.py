@@ -162,7 +162,8 @@ def test_blind_weighted_strategies_share_requests_by_weight(strategy):
     options = {"strategy": strategy, "arrivals": {"law": "poisson", "rate_per_s": 2000},
                "servers": [{"count": 1, "weight": weight, "slots": 50} for weight in (200, 100, 100)]}
     counts = Counter(row["server"] for row in simulate("nginx", options, 10))
-    assert [counts[server] / counts.total() for server in range(3)] == pytest.approx([0.5, 0.25, 0.25], abs=0.015)
+    tolerance = 0.03 if strategy["name"] == "haproxy_random" else 0.015  # its ring is uneven
+    assert [counts[server] / counts.total() for server in range(3)] == pytest.approx([0.5, 0.25, 0.25], abs=tolerance)
 
 
 def test_workers_accept_connections_in_runs_of_sixteen():
