@@ -18,7 +18,7 @@ from simulator.scenarios.recordings.calibration import Calibration, Estimated, c
 from simulator.scenarios.recordings.columns import parts
 from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, in_flight, level, shows_queueing
 from simulator.scenarios.recordings.current import CurrentSetup
-from simulator.scenarios.recordings.demand import Fit, Sample, Shape, fits, replay, rescaled, sample, shuffle
+from simulator.scenarios.recordings.demand import Fit, Sample, Shape, fits, replay, rescaled, sample, shuffle, with_more_workers
 from simulator.scenarios.recordings.fitted import Explanation, Fitted, Group
 from simulator.scenarios.recordings.pool import Pool, family
 from simulator.scenarios.recordings.queues import STRATEGIES, Floats
@@ -119,15 +119,15 @@ def _by_rotation(log: Requests, current: CurrentSetup) -> Work | None:
     assert log.duration_ns is not None, "there are durations"
     if log.reading.tick_ns or log.duration_ns.min() < 0 or len(set(current.weights)) > 1:
         return None
-    observed, single = _sample(log, slice(None), current), (current.workers or 1) == 1
-    servers = (rotation.period(observed, current.servers) or rotation.period(observed, None)) if single else None
-    if servers is None and current.workers and current.strategy and family(current.strategy) == "round_robin":
-        servers = current.servers if not single else None
-    if servers is None:
+    if (current.workers or 1) > 1:  # with several workers, requests with equal timestamps cannot be put back in order
         return None
-    server = rotation.assigned(log.start_ns, log.duration_ns, servers, single)
-    names = [str(number) for number in range(servers)]
-    return _by_server(replace(log, server=server, servers=names, attempts=None), replace(current, workers=current.workers or 1), False)
+    observed = _sample(log, slice(None), current)
+    servers = rotation.period(observed, current.servers) or rotation.period(observed, None)
+    if servers is None or (current.servers and servers > current.servers and servers % current.servers == 0):
+        return None  # a multiple of the given count is a trace of several workers
+    server, names = rotation.assigned(log.start_ns, log.duration_ns, servers), [str(number) for number in range(servers)]
+    found = _by_server(replace(log, server=server, servers=names, attempts=None), replace(current, workers=1), named=False)
+    return found if found and found.calibration and found.calibration.usable else None
 
 
 def _from_upstream(log: Requests, demand: NDArray[np.int64], current: CurrentSetup, timed: bool) -> Work:
@@ -180,6 +180,8 @@ def _estimated(log: Requests, current: CurrentSetup) -> Work:
     timed_rows = _timed_rows(log)
     observed = _sample(log, timed_rows, current)
     candidates = fits(observed, current.servers, _strategies(current))
+    if current.servers and not current.workers:
+        observed, candidates = with_more_workers(observed, candidates)
     start, response = log.start_ns[timed_rows], log.duration_ns[timed_rows]
     if not candidates:
         work_ns = response if response.max() <= MAX_NS else np.minimum(response, MAX_NS)
@@ -200,6 +202,8 @@ def _estimated(log: Requests, current: CurrentSetup) -> Work:
     calibration = held_out(Estimated(observed.start, observed.response, found.work, scaled=True),
                            Pool.equal(found.servers, observed.workers, found.strategy), current.servers is not None,
                            found.steeper * float(observed.concurrency.mean()))
+    if observed.workers > (current.workers or 1) and calibration.trusted:  # one of many guesses fits easily
+        calibration = replace(calibration, verdict="rough")
     fitted = _described(observed, candidates, current, calibration)
     return Work(_filled(_as_integers(work), timed_rows), "fitted" if current.servers else "quiet", calibration, fitted,
                 fit_notes.of_estimate(fitted))
@@ -210,7 +214,9 @@ def _described(observed: Sample, candidates: list[Fit], current: CurrentSetup, c
     best, total = candidates[0], max(float(candidates[0].work.sum()), 1.0)
     rivals = [Explanation(differs="strategy", strategy=found.strategy, work=round(float(found.work.sum()) / total, 4))
               for found in candidates[1:]]
-    if not current.workers and best.strategy != "least_connections":  # workers that share a queue behave like least connections
+    if observed.workers > (current.workers or 1):
+        rivals += [Explanation(differs="workers", workers=factor, work=work) for factor, work in ((0.8, 0.95), (2.0, 1.05))]
+    elif not current.workers and best.strategy != "least_connections":  # workers that share a queue behave like least connections
         pooled = fits(observed, best.servers, ("least_connections",))[0]
         rivals.append(Explanation(differs="workers", work=round(float(pooled.work.sum()) / total, 4)))
     return _given(current).model_copy(update={

@@ -88,7 +88,8 @@ class _Fitter:
             windows.deduct_transit()
             self._window = window = windows.busiest()
         self._visits, work = self._reconstructed(window, self._steps)
-        self._speeds = np.ones(self._count) if is_hashing(current.strategy) else server_traits.speeds(window.visits.server, work, self._count)
+        self._speeds = np.ones(self._count) if is_hashing(current.strategy) else server_traits.speeds(
+            window.visits.server, work, self._count)
         self._work = work * self._speeds[window.visits.server]
 
     def result(self, named: bool) -> ServerFit:

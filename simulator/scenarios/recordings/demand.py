@@ -6,8 +6,9 @@ unknown, it is fitted so that the replay also slows down with concurrency as the
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
+from math import ceil
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,6 +17,7 @@ from simulator.engine.chance import key
 from simulator.engine.draws import uniforms_at
 from simulator.scenarios.recordings.columns import parts
 from simulator.scenarios.recordings.concurrency import Clock, Counts, Times, difference, in_flight, in_flight_by, level, shows_queueing
+from simulator.scenarios.recordings.current import MAX_WORKERS
 from simulator.scenarios.recordings.pool import Pool
 from simulator.scenarios.recordings.queues import STRATEGIES, Floats, draws, reconstructed
 
@@ -145,6 +147,21 @@ def fits(log: Sample, servers: int | None = None, strategies: Sequence[str] = tu
         if best and best.misfit < GOOD_MISFIT:
             break
     return [best] if best else []
+
+
+def with_more_workers(log: Sample, single: list[Fit]) -> tuple[Sample, list[Fit]]:
+    """The sample and fits with the workers per server that explain `log` best. `single` are the fits with one; they win if close."""
+    best = single[0]
+    if not log.enough or best.misfit < RIVAL_MISFIT or best.steeper <= 0:
+        return log, single
+    busy = float(log.concurrency.mean()) / best.servers
+    counts = sorted({min(ceil(busy * factor), MAX_WORKERS) for factor in (0.6, 0.8, 1.0, 1.25, 1.6, 2.2)} - {0, 1})
+    samples = [replace(log, workers=count) for count in counts]
+    tried = [(more, fits(more, best.servers, [best.strategy])) for more in samples]
+    least = min((found[0].misfit for _more, found in tried), default=best.misfit)
+    if not least < best.misfit / 2:
+        return log, single
+    return next((more, found) for more, found in tried if IMPROVEMENT * found[0].misfit <= least)
 
 
 def fit(log: Sample, servers: int | None = None) -> Fit | None:

@@ -25,7 +25,7 @@ _GUESSED_STRATEGY = N_("The strategy was not given. The log fits {strategy} best
 _WORKERS_FOUND = N_("Workers per server: {workers}, inferred from how requests queue at each server. Enter the number if you know it.")
 _WORKERS_AT_LEAST = N_("The servers show no queueing, so their capacity is unknown. Workers per server: {workers} assumed, from the "
                        "concurrency in the log. Enter the real number before you remove servers or add load.")
-_WORKERS_ASSUMED = N_("One worker per server was assumed. Enter the number of workers per server if it is higher.")
+_WORKERS_ASSUMED = N_("Workers per server: {workers} assumed, because the log does not name the servers. Enter the number if you know it.")
 _SPEEDS = N_("The servers differ in speed: the fastest is {ratio} times as fast as the slowest.")
 _RIVALS = N_("Other setups explain the log about as well, and need {low} % to {high} % of the estimated capacity. {remedy}")
 
@@ -50,7 +50,7 @@ def of_estimate(fitted: Fitted) -> list[Phrase]:
     """The notes for a fit to latencies alone."""
     notes = _strategy(fitted)
     if fitted.servers_from == "given" and fitted.workers_from != "given":
-        notes.append(Phrase(_WORKERS_ASSUMED))
+        notes.append(Phrase(_WORKERS_ASSUMED, workers=fitted.usual.workers))
     factors = [1.0, *(explanation.work for explanation in fitted.explanations)]
     if max(factors) - min(factors) > MIN_DIFFERENCE:
         notes.append(Phrase(_RIVALS, low=f"{100 * min(factors):.0f}", high=f"{100 * max(factors):.0f}", remedy=remedy(fitted)))

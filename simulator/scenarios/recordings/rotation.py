@@ -31,10 +31,10 @@ def period(log: Sample, servers: int | None) -> int | None:
     return None
 
 
-def assigned(start: Column, duration: Column, servers: int, single_worker: bool) -> Column:
-    """The server of each request. With single workers, nearly simultaneous requests are exchanged where that restores FIFO order."""
+def assigned(start: Column, duration: Column, servers: int) -> Column:
+    """The server of each request. Nearly simultaneous requests are exchanged where that restores FIFO order."""
     order = np.arange(len(start), dtype=np.int32)
-    ties = np.flatnonzero(np.diff(start) <= TIE_NS).astype(np.int32) if single_worker else order[:0]
+    ties = np.flatnonzero(np.diff(start) <= TIE_NS).astype(np.int32)
     ties = ties[(ties >= servers) & (ties < len(start) - servers - 1)]
 
     def overtaking(turn: Column, rows: Column) -> Column:

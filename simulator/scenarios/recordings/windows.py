@@ -103,7 +103,7 @@ class Windows:
     def _logged(self, rows: Column) -> Indices:
         """The timestamps as logged, on the axis of the start times."""
         log = self._log
-        moment = log.start_ns[rows] + (self._duration[rows] if log.reading.time_is == "end" else 0)
+        moment: Column = log.start_ns[rows] + (self._duration[rows] if log.reading.time_is == "end" else 0)
         logged: Indices = moment - (moment + log.offset_ns) % log.reading.tick_ns
         return logged
 
@@ -128,7 +128,8 @@ class Windows:
         """Add the range of each arrival, and start from times that are in file order."""
         reading, until_logged = self._log.reading, window.duration - window.lead
         ends = np.sort(window.visits.start + until_logged)
-        earliest = (self._logged(window.rows) - window.origin) + (window.duration if reading.time_is == "start" else 0.0)
+        earliest: Floats = (self._logged(window.rows) - window.origin).astype(np.float64)
+        earliest += window.duration if reading.time_is == "start" else 0.0
         latest = np.maximum(np.minimum(earliest + reading.tick_ns - 1, ends[-1]), earliest)
         earliest = np.minimum(np.maximum(earliest, ends[0]), latest)
         ticks = Ticks(earliest - until_logged, latest - until_logged, until_logged)

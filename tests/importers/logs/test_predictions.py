@@ -87,6 +87,13 @@ def test_round_robin_is_recognised_despite_equal_timestamps(servers):
 
 
 @proof
+@pytest.mark.parametrize("strategy", ["round_robin", "least_connections"])
+def test_workers_are_estimated_without_server_names(strategy):
+    requests, recording = logged(Setup(6, 4, strategy), csv_log, count=8000, load=0.78, current=CurrentSetup(6, strategy=strategy))
+    assert work_ratio(requests, recording) == pytest.approx(1, abs=0.1)
+
+
+@proof
 def test_wrong_number_of_workers_is_not_trusted():
     _requests, recording = logged(Setup(5, 3), haproxy_log, current=CurrentSetup(workers=1))
     assert any("the log suggests 3" in warning for warning in recording.warnings)

@@ -58,10 +58,15 @@ def test_logged_service_time_takes_precedence(column):
     assert (found.source, off(found, truth)) == (column.removesuffix("_ns").replace("demand", "column"), 1)
 
 
-def test_queueing_is_removed_from_upstream_time():
+@pytest.mark.proof
+def test_queueing_is_removed_from_upstream_time_without_server_count():
+    truth = played("power_of_two", 15, 0.8, seed=6)
+    assert off(work_of(truth.log(upstream_ns=truth.duration)), truth) == pytest.approx(1, abs=0.15)
+
+
+def test_server_count_removes_queueing_from_upstream_time():
     truth = played("power_of_two", 15, 0.8, seed=6)
     log = truth.log(upstream_ns=truth.duration)
-    assert off(work_of(log), truth) == pytest.approx(1, abs=0.15)
     assert off(work_of(log, 15), truth) == pytest.approx(1, abs=0.05)
 
 
