@@ -152,7 +152,7 @@ def fits(log: Sample, servers: int | None = None, strategies: Sequence[str] = tu
 def with_more_workers(log: Sample, single: list[Fit]) -> tuple[Sample, list[Fit]]:
     """The sample and fits with the workers per server that explain `log` best. `single` are the fits with one; they win if close."""
     best = single[0]
-    if not log.enough or best.misfit < RIVAL_MISFIT or best.steeper <= 0:
+    if not log.enough or best.misfit < RIVAL_MISFIT:
         return log, single
     busy = float(log.concurrency.mean()) / best.servers
     counts = sorted({min(ceil(busy * factor), MAX_WORKERS) for factor in (0.6, 0.8, 1.0, 1.25, 1.6, 2.2)} - {0, 1})

@@ -28,6 +28,9 @@ LATENCIES = ("p50_ms", "p99_ms", "mean_ms")
 MODEL_ERROR = {"p50_ms": 0.05, "p99_ms": 0.08, "mean_ms": 0.05}
 """How far the simulator is from real proxies when it is given the true work."""
 
+SHAPE_ERROR = {"p50_ms": 0.12, "p99_ms": 0.25, "mean_ms": 0.12}
+"""The error to add where the distribution of service times is estimated from latencies alone."""
+
 VERDICT_ERROR = {"good": 0.0, "rough": 0.2}
 OTHER_VERDICT_ERROR = 0.5
 """The error to add for each verdict of the calibration, and for the remaining ones."""
@@ -54,6 +57,7 @@ _SENSITIVE = N_("The result is sensitive to the fit: {more} % more work would ra
 _OVERLOADED = N_("The servers are at or beyond their capacity, so latency depends on how long the traffic lasts.")
 _UNCALIBRATED = N_("The model has not been shown to reproduce the log on the current setup.")
 _UNKNOWN_SETUP = N_("The number of servers, their workers or the strategy was guessed. Enter them or add the proxy configuration.")
+_DISTRIBUTION_ONLY = N_("Only the distribution of service times could be estimated, not each request's own. {remedy}")
 _DISTURBED = N_("The log contains an outage, or requests that failed, were retried or reached no server.")
 _FAULTS = N_("The scenario has actions. The log says nothing about how the real servers would respond to them.")
 _MORE_WORKERS = N_("The scenario has more workers per server than today. They are assumed not to slow each other down.")
@@ -194,7 +198,8 @@ def _latency(figure: str, value: float, runs: _Runs, fitted: Fitted) -> Figure:
 
     middle, base = median(map(logarithm, runs.plain + runs.exchanged * (fitted.unsure == 1.0))), logarithm(runs.plain[0])
     scatter = STANDARD_ERRORS * sqrt(fmean((logarithm(outcome) - middle) ** 2 for outcome in runs.exchanged or runs.plain))
-    model = hypot(MODEL_ERROR[figure], VERDICT_ERROR.get(fitted.verdict or "", OTHER_VERDICT_ERROR))
+    model = hypot(MODEL_ERROR[figure], VERDICT_ERROR.get(fitted.verdict or "", OTHER_VERDICT_ERROR),
+                  SHAPE_ERROR[figure] * (fitted.unsure == 1.0))
     rivals = [0.0, *(logarithm(outcome) - base for outcome in runs.rivals)]
     below = hypot(scatter, model, max(base - logarithm(runs.less), 0.0)) - min(rivals)
     above = hypot(scatter, model, max(logarithm(runs.more) - base, 0.0)) + max(rivals)
@@ -211,6 +216,8 @@ def _doubts_about_fit(fitted: Fitted, rows: int) -> Iterator[Phrase]:
         yield Phrase(_UNCALIBRATED)
     if "guessed" in (fitted.servers_from, fitted.workers_from) or (fitted.strategy_from == "guessed" and not fitted.named):
         yield Phrase(_UNKNOWN_SETUP)
+    if fitted.unsure == 1.0:
+        yield Phrase(_DISTRIBUTION_ONLY, remedy=Phrase(fit_notes.SERVER_FIELD))
     if fitted.disturbed:
         yield Phrase(_DISTURBED)
     if rows < MIN_REQUESTS:
