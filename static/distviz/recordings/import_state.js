@@ -45,7 +45,9 @@ export class ImportState {
     const found = wanted && await upload(`${this.urls.recordings}proxy-config/preview/`, formData({ upstream, scenario, file }), tools);
     this.config.value = wanted && { file, scenario, ...found };
     if (!this.log.peek()?.look || (wanted && !found.report)) return;
-    const { mapping: { hash, ...mapping } = {}, servers, workers } = this.log.peek().settings;
+    const { mapping: chosen, servers, workers } = this.log.peek().settings;
+    const mapping = { ...chosen };
+    delete mapping.hash; // the configuration decides it
     await this.readLog({ servers, workers, mapping: mapping.format ? mapping : undefined }, tools);
   }
 
