@@ -118,7 +118,7 @@ def test_recording_repeats_until_run_ends():
     "part": st.sampled_from(["all", "peak_hour"]), "growth": st.floats(0.01, 4), "repeated": st.booleans(), "resampled": st.booleans()}))
 def test_any_transform_keeps_arrivals_sorted_and_demands_valid(times, how):
     made = recording(times)
-    found = taken(made, how, 3, 3 * made.span_ns + S if made.span_ns > S else S)
+    found = taken(made, how, 3, 3 * made.span_ns + min(S, 10 * made.span_ns + 10))
     assert (np.diff(found.arrival_ns) >= 0).all() and (found.arrival_ns >= 0).all()
     assert len(found.demand_ns) == found.rows and set(found.demand_ns.tolist()) <= set(range(made.rows))
 
