@@ -104,7 +104,7 @@ def test_redispatch_moves_a_retry_at_once_unless_the_strategy_hashes():
     ring = {"strategy": {"name": "haproxy_hash", "consistent": True}}
     late = [rows for rows in by_request(simulate("haproxy", ring | redispatch, 8, faults)) if len(rows) == 4]
     assert {(tuple(row["server"] == 1 for row in rows), rows[3]["at_server"] - rows[0]["at_server"]) for rows in late} == {
-        ((True, True, True, False), 3 * S)}
+        ((True, True, True, False), 2 * S)}
 
 
 @pytest.mark.parametrize("seed", range(1, 6))

@@ -1,7 +1,7 @@
 """Where and when a proxy retries. Compiled by Numba.
 
 NGINX tries each server once. HAProxy retries the same server and keeps its connection slot while it waits, so load-based strategies see a
-dead server as busy. With redispatch it avoids that server instead, without a wait unless the strategy hashes or only one server is left.
+dead server as busy. A redispatched retry avoids that server instead, and waits only if there is no other.
 
 Sources: NGINX 1.22, ngx_http_upstream.c; HAProxy 3.3, stream.h (stream_choose_redispatch) and backend.c (back_handle_st_cer).
 """
@@ -63,10 +63,10 @@ def plan_retry(s: Kernel, failed: Attempt, whole: Attempt, answer: int, backoff:
     if server < 0 or (policy.target != SAME_SERVER and policy.target != REDISPATCH):
         return wait
     if policy.target == REDISPATCH:
-        at_once = policy.when_full != WAIT_FOR_SERVER and s.choice[b] > 1
-        if at_once or is_redispatch_due(s, whole.made) or not is_eligible(s, b, server):
+        several = s.choice[b] > 1
+        if (several and policy.when_full != WAIT_FOR_SERVER) or is_redispatch_due(s, whole.made) or not is_eligible(s, b, server):
             whole.avoids = server
-            return backoff if at_once else wait
+            return backoff if several else wait
     whole.stays_at, whole.stays_on_route = server, failed.route
     s.in_flight[b, server] += 1
     later(s, c, c.now + wait, SLOT_RELEASE, (s.fronts[b].epoch << BALANCER_BITS | failed.balancer) << SERVER_BITS | server)

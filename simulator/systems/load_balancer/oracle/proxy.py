@@ -17,7 +17,7 @@ from simulator.systems.load_balancer.config import Config, ServerGroup
 
 
 class Call(Protocol):
-    """The fields of an attempt that the proxy uses. `of` is the first attempt of its request."""
+    """The fields of an attempt that the proxy uses."""
 
     balancer: int
     source: int
@@ -31,7 +31,8 @@ class Call(Protocol):
     avoids: int | None
 
     @property
-    def of(self) -> "Call": ...
+    def of(self) -> "Call":
+        """The first attempt of the request."""
 
 
 class Host(Protocol):
@@ -40,17 +41,38 @@ class Host(Protocol):
     now_ns: int
     in_flight: list[list[int]]
 
-    def options_of(self, server: int) -> ServerGroup: ...
-    def rotation(self, b: int) -> list[int]: ...
-    def healthy_backups(self, b: int) -> list[int]: ...
-    def servers_on_route(self, call: Call) -> list[int]: ...
-    def ask_strategy(self, call: Call, candidates: list[int]) -> int: ...
-    def hash_key(self, call: Call) -> int: ...
-    def send_to(self, call: Call, server: int) -> None: ...
-    def fail(self, call: Call, outcome: int) -> None: ...
-    def stop_timeout(self, call: Call) -> None: ...
-    def resume(self, call: Call, timed_out: bool) -> bool: ...
-    def after(self, ns: int, event: Callable[[], None]) -> None: ...
+    def options_of(self, server: int) -> ServerGroup:
+        """The options of a server."""
+
+    def rotation(self, b: int) -> list[int]:
+        """The servers that balancer b may choose."""
+
+    def healthy_backups(self, b: int) -> list[int]:
+        """The backup servers that balancer b would use."""
+
+    def servers_on_route(self, call: Call) -> list[int]:
+        """Set an attempt's route and return its servers."""
+
+    def ask_strategy(self, call: Call, candidates: list[int]) -> int:
+        """The strategy's choice."""
+
+    def hash_key(self, call: Call) -> int:
+        """The value that strategies hash."""
+
+    def send_to(self, call: Call, server: int) -> None:
+        """Send an attempt to a server."""
+
+    def fail(self, call: Call, outcome: int) -> None:
+        """End an attempt at the balancer."""
+
+    def stop_timeout(self, call: Call) -> None:
+        """Cancel the balancer's per-attempt timeout."""
+
+    def resume(self, call: Call, timed_out: bool) -> bool:
+        """Whether an attempt that has left its queue goes on to a server. If not, it is ended."""
+
+    def after(self, ns: int, event: Callable[[], None]) -> None:
+        """Schedule an event."""
 
 
 @dataclass
@@ -279,7 +301,7 @@ class Proxy:
             period = every if every >= 0 else max(1, retries.retries + 1 + every)
             if server not in rotation or (period and request.made % period == 0):
                 request.avoids = server
-                return wait
+                return backoff if len(rotation) > 1 else wait
         request.stays, crashes = (server, failed.route), self.crashes[b]
         self.host.in_flight[b][server] += 1
 
