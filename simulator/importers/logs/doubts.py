@@ -6,6 +6,7 @@ from numpy.typing import NDArray
 from simulator.engine.clock import MAX_NS
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.fit_notes import server_errors
 from simulator.scenarios.recordings.requests import Requests
 from simulator.importers.logs.work import Work
 
@@ -15,7 +16,8 @@ GUESSED = ("upstream", "fitted", "quiet", "few")
 
 def doubts(log: Requests, work: Work) -> list[Phrase]:
     """Warnings, a sentence each, the weightiest first."""
-    found = [_untrusted(work), work.sentence if work.source in GUESSED else None, _long(int(log.start_ns[-1])), _no_work(work.demand_ns)]
+    found = [_untrusted(work), work.sentence if work.source in GUESSED else None, _long(int(log.start_ns[-1])), _no_work(work.demand_ns),
+             server_errors(log.status)]
     return [warning for warning in found if warning]
 
 

@@ -4,15 +4,18 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from simulator.importers import logs, proxies
+from simulator.importers.proxies.scenario import config_of
 from simulator.runs.advice.warnings import scenario_warnings
 from simulator.runs.management.simulation_inputs import LOAD_BALANCER, Inputs
 from simulator.scenarios import validation
 from simulator.scenarios.recordings.prediction import predict
+from simulator.systems.load_balancer.config import Config
 
 REFUSED_SHOWN = 3
 UNUSED_LOG = ("The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add "
               """--set 'arrivals={{"law": "recorded", "recording": "{key}"}}' --set service.law=recorded.""")
 NOT_VALIDATED = "Not validated: the model of this product follows its documentation and was never measured against it."
+INEXACT = "The lines to change do not give exactly the simulated setup, so these figures may not apply to them."
 FIGURES = ("p50_ms", "p99_ms", "mean_ms", "failed")
 
 
@@ -27,6 +30,7 @@ class Advice:
     proxy_config: dict[str, object] | None
     changes: dict[str, object] | None
     sections: list[str]
+    setup: str | None = None
 
     def document(self, always_warnings: bool) -> dict[str, object]:
         """The keys that --json adds to the summary."""
@@ -36,6 +40,8 @@ class Advice:
 
     def beside_verdicts(self) -> Iterator[str]:
         """`key: value` lines."""
+        if self.setup:
+            yield f"setup: {self.setup}"
         yield from (f"warning: {warning}" for warning in self.warnings if warning != self.calibration)
         if self.calibration:
             yield f"calibration: {self.calibration}"
@@ -60,10 +66,22 @@ def advice_for(inputs: Inputs) -> Advice:
     sections = [_report_section(report)] if report else []
     if changes and (changes.edits or inputs.overridden):
         sections.append(f"Lines to change:\n{changes.text().rstrip()}")
+    if changes and not changes.exact:
+        warnings.append(f"{INEXACT} {' '.join(changes.notes[:1])}")
     product = report["product"] if report else inputs.preset
     return Advice(list(dict.fromkeys(map(str, [*warnings, *scenario_warnings(document)]))), calibration,
                   prediction.document() if prediction else None, _validation(str(product).lower()) if product else None,
-                  dict(report) if report else None, dict(changes.document(str)) if changes else None, sections)
+                  dict(report) if report else None, dict(changes.document(str)) if changes else None, sections,
+                  _setup(config_of(document.config)) if product or prediction else None)
+
+
+def _setup(config: Config) -> str:
+    """The strategy and the servers that were simulated, with the path by which --set changes each group."""
+    groups = "; ".join(
+        f"servers.{index}: count {group.count}, slots {group.slots}, speed {group.speed:.3g}"
+        + f", weight {group.weight or 1:g}" * (group.weight not in (None, 1)) + ", backup" * group.backup + ", disabled" * group.disabled
+        for index, group in enumerate(config.servers))
+    return f"strategy {config.strategy.name}; servers in total: {sum(group.count for group in config.servers)} ({groups})"
 
 
 def _log_warnings(log: logs.Recording) -> Iterator[str]:

@@ -114,7 +114,10 @@ class _Fitter:
             strategy=strategy or pool.strategy, servers_from="log", workers_from=self._workers_from,
             strategy_from=strategy_from, named=named, total_workers=total, overhead_ms=round(overhead / MS, 3), unsure=unsure,
             work_error=self._work_error(pool, unsure, disturbed, named), explanations=self._explanations(),
-            verdict=calibration.verdict, disturbed=disturbed, coarse=window.ticks is not None, max_connections=self._limit)
+            verdict=calibration.verdict, disturbed=disturbed, coarse=window.ticks is not None, max_connections=self._limit,
+            foreign=current.foreign([self._log.servers[member] for member in self._members]) if named else 0)
+        if fitted.foreign:
+            self._notes.append(Phrase(fit_notes.FOREIGN_SERVERS, count=fitted.foreign))
         if current.servers not in (None, fitted.servers, total):
             self._notes.append(Phrase(fit_notes.OTHER_COUNT, logged=fitted.servers, given=current.servers))
         demand, start = self._whole_log(scale)

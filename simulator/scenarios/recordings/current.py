@@ -1,8 +1,12 @@
 """What the user or a proxy configuration says about the setup that wrote a log."""
 
+import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 MAX_WORKERS = 1000
+
+_IP_AND_PORT = re.compile(r"(\d+\.\d+\.\d+\.\d+|\[[0-9a-f:]+\]):\d+")
 
 
 @dataclass(frozen=True)
@@ -23,3 +27,9 @@ class CurrentSetup:
     weights: tuple[float, ...] = ()
     addresses: tuple[str, ...] = ()
     hash: str | None = None
+
+    def foreign(self, logged: Sequence[str]) -> int:
+        """How many of the logged servers are not configured. 0 if that is unknown, as for host names that a log shows resolved."""
+        configured = set(self.addresses)
+        comparable = configured <= set(logged) or all(map(_IP_AND_PORT.fullmatch, [*configured, *logged]))
+        return len(set(logged) - configured) if configured and comparable else 0

@@ -1,10 +1,14 @@
 """What a user should know about a fit: what was assumed, where the log disagrees with them, and what would settle it."""
 
+import numpy as np
+
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.calibration import STRATEGIES
+from simulator.scenarios.recordings.columns import Column
 from simulator.scenarios.recordings.fitted import Fitted
 
+SERVER_ERROR = 500
 MIN_DIFFERENCE = 0.05
 """Explanations whose service times differ by less than this fraction lead to the same advice."""
 
@@ -14,6 +18,10 @@ OTHER_WORKERS = N_("You entered {given} workers per server, but the log suggests
 UNSERVED = N_("Requests that failed or reached no server: {unserved:,}. Retried requests: {retried:,}. Failed and retried requests are "
               "replayed with the service times of others, and those that the proxy answered itself with none. The replay has no faults "
               "unless you add them.")
+SERVER_ERRORS = N_("Logged requests with a 5xx status: {count:,} ({share} %). A replay fails requests only through overload or faults, so "
+                   "its failure count and SLO verdict leave these errors out.")
+FOREIGN_SERVERS = N_("Servers that are in the log but not in the configuration: {count}. If the log is of another upstream or of several, "
+                     "choose the matching upstream or select the rows with the mapping's `only`.")
 SERVER_FIELD = N_("To settle this, log the upstream server: $upstream_addr in NGINX, option httplog in HAProxy, UPSTREAM_HOST in Envoy.")
 WORKERS_FIELD = N_("To settle this, enter the number of workers per server, or log the application's own processing time, such as "
                    "$upstream_http_x_runtime in NGINX.")
@@ -28,6 +36,12 @@ _WORKERS_AT_LEAST = N_("The servers show no queueing, so their capacity is unkno
 _WORKERS_ASSUMED = N_("Workers per server: {workers} assumed, because the log does not name the servers. Enter the number if you know it.")
 _SPEEDS = N_("The servers differ in speed: the fastest is {ratio} times as fast as the slowest.")
 _RIVALS = N_("Other setups explain the log about as well, and need {low} % to {high} % of the estimated capacity. {remedy}")
+
+
+def server_errors(status: Column | None) -> Phrase | None:
+    """The note for a log with server errors."""
+    count = 0 if status is None else int(np.count_nonzero(status >= SERVER_ERROR))
+    return Phrase(SERVER_ERRORS, count=count, share=f"{100 * count / len(status):.3g}") if status is not None and count else None
 
 
 def other_strategy(strategy: str) -> Phrase:

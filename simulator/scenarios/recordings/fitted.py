@@ -46,6 +46,7 @@ class Fitted(_Stored):
     verdict: that of the calibration; None without one.
     disturbed: the log contains failures, retries or requests without a server, which a replay does not reproduce.
     coarse: arrival times were sampled within the ticks of a coarse clock.
+    foreign: the number of servers that the log names and the configuration does not.
     """
 
     groups: tuple[Group, ...] = ()
@@ -63,6 +64,7 @@ class Fitted(_Stored):
     verdict: str | None = None
     disturbed: bool = False
     coarse: bool = False
+    foreign: int = 0
 
     @property
     def servers(self) -> int:

@@ -18,6 +18,7 @@ from simulator.scenarios.document import MAX_SEED, ScenarioDocument
 from simulator.scenarios.experiments.replication import SAMPLES, latencies, replicated
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings import fit_notes
+from simulator.scenarios.recordings.by_server import MAX_DISTURBED
 from simulator.scenarios.recordings.fitted import Explanation, Fitted
 from simulator.scenarios.recordings.pool import is_hashing
 from simulator.scenarios.recordings.recording import REPLAYED, Recording
@@ -143,7 +144,7 @@ def predict(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: i
         return Prediction(figures, False, ())
     for figure in LATENCIES:
         figures[figure] = _latency(figure, median(outcome.latencies[figure] for outcome in central), runs, fitted)
-    doubts = [*_doubts_about_fit(fitted, recording.rows), *_doubts_about_scenario(document, fitted, recording),
+    doubts = [*_doubts_about_fit(fitted, recording), *_doubts_about_scenario(document, fitted, recording),
               *_doubts_about_result(figures, runs, fitted, whole)]
     return Prediction(figures, not doubts, (*doubts, *[Phrase(fit_notes.CLOCK_FIELD)] * (bool(doubts) and fitted.coarse)))
 
@@ -211,14 +212,17 @@ def _failed(value: float, counts: list[float]) -> Figure:
     return Figure(value, float(int(max(min(counts) - 2 * sqrt(min(counts)), 0))), float(round(max(counts) + 2 * sqrt(max(counts)))))
 
 
-def _doubts_about_fit(fitted: Fitted, rows: int) -> Iterator[Phrase]:
+def _doubts_about_fit(fitted: Fitted, recording: Recording) -> Iterator[Phrase]:
+    rows, status = recording.rows, recording.status
+    if fitted.foreign:
+        yield Phrase(fit_notes.FOREIGN_SERVERS, count=fitted.foreign)
     if fitted.verdict != "good":
         yield Phrase(_UNCALIBRATED)
     if "guessed" in (fitted.servers_from, fitted.workers_from) or (fitted.strategy_from == "guessed" and not fitted.named):
         yield Phrase(_UNKNOWN_SETUP)
     if fitted.unsure == 1.0:
         yield Phrase(_DISTRIBUTION_ONLY, remedy=Phrase(fit_notes.SERVER_FIELD))
-    if fitted.disturbed:
+    if fitted.disturbed or (status is not None and np.count_nonzero(status >= fit_notes.SERVER_ERROR) > MAX_DISTURBED * rows):
         yield Phrase(_DISTURBED)
     if rows < MIN_REQUESTS:
         yield Phrase(_SHORT, least=MIN_REQUESTS)

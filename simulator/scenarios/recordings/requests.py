@@ -49,7 +49,7 @@ class Requests:
     attempts: int8[n], the number of attempts; 0 if the proxy tried no server. Present with `server`.
     line: int32[n], the line number in the file. A proxy logs requests in order of completion. Present with `server`.
     queued_ns: int64[n], the time in the proxy's own queue. None also if no request was queued.
-    hashed: uint32[n], the proxy's hash of the request, if the mapping names a hash.
+    hashed: int64[n], if the mapping names a hash: the proxy's 32-bit hash of the request, and the function's family in the bits above.
     """
 
     start_ns: Column

@@ -141,3 +141,21 @@ def test_long_log_is_fitted_in_windows_and_predicted_from_an_excerpt(monkeypatch
     assert work_ratio(requests, recording) == pytest.approx(1, abs=0.015)
     p99 = predicted(recording, servers=[{"count": 5, "slots": 2}]).figures["p99_ms"]
     assert p99.low <= percentile_ms(serve(requests, Setup(5, 2)), 0.99) <= p99.high < 3 * p99.low
+
+
+@proof
+def test_logged_errors_are_reported_and_prevent_trust():
+    lines = haproxy_log(serve(traffic(4000, 30, 1, "lognormal"), Setup(6))).splitlines(keepends=True)
+    failing = [line.replace(b" 200 ", b" 500 ") if number % 20 == 0 else line for number, line in enumerate(lines)]
+    clean, errors = (logs.read(BytesIO(b"".join(log)), "log") for log in (lines, failing))
+    assert [any("5xx status: 200 (5 %)" in warning for warning in log.warnings) for log in (clean, errors)] == [False, True]
+    assert [predicted(log).trusted for log in (clean, errors)] == [True, False]
+
+
+@proof
+@pytest.mark.parametrize(("addresses", "foreign"), [
+    ([f"10.0.0.{number}:80" for number in range(1, 9)], 0), ([f"app{number}:80" for number in range(6)], 0),
+    ([f"10.0.0.{number}:80" for number in range(1, 5)], 2), (["10.9.9.1:80", "10.9.9.2:80"], 6)])
+def test_log_of_other_servers_is_not_trusted(addresses, foreign):
+    _requests, recording = logged(Setup(6), load=0.5, current=CurrentSetup(addresses=tuple(addresses)))
+    assert recording.fitted.foreign == foreign and predicted(recording).trusted == (not foreign)
