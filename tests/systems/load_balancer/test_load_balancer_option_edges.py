@@ -116,7 +116,7 @@ def preset(key, rate_per_s=100):
 
 
 @pytest.mark.parametrize("fault", ["crash", "pause"])
-@pytest.mark.parametrize(("key", "interval_s", "timeout_s", "fall"), [("haproxy", 2, 2, 3), ("alb", 30, 5, 2), ("nlb", 30, 10, 2)])
+@pytest.mark.parametrize(("key", "interval_s", "timeout_s", "fall"), [("alb", 30, 5, 2), ("nlb", 30, 10, 2)])
 def test_a_preset_with_health_checks_stops_using_a_dead_server(key, interval_s, timeout_s, fall, fault):
     expected_ns = ejection_ns(interval_s * S, timeout_s * S, fall)
     run = simulated(preset(key, 20), expected_ns / S + 10, (FAULT_NS, fault, "server-0"))
@@ -125,17 +125,25 @@ def test_a_preset_with_health_checks_stops_using_a_dead_server(key, interval_s, 
     assert [row for row in requests(run) if row["server"] == 0 and row["at_server"] > expected_ns] == []
 
 
-def test_haproxy_retries_refused_connections():
-    failed = [
-        simulated(preset("haproxy") | more, 12, (FAULT_NS, "crash", "server-0")).summary()["failed"] for more in ({}, {"retries": {}})
-    ]
-    assert failed[0] <= 2 and failed[1] > 50  # four consecutive refusals have a probability of 1 in 10,000
+def test_haproxy_s_tcp_checks_find_a_dead_server_but_not_a_hung_one():
+    crashed, hung = (simulated(preset("haproxy", 20), 20, (FAULT_NS, fault, "server-0")) for fault in ("crash", "pause"))
+    [out_ns] = exclusions(crashed)
+    assert 4 * S <= out_ns - FAULT_NS <= 6 * S  # the third refused check, at an interval of 2 s
+    assert chosen(crashed) == list(range(1, 10)) and exclusions(hung) == []
+
+
+def test_haproxy_s_retries_hide_a_crash_only_with_redispatch():
+    retries = BY_KEY["haproxy"].config["retries"]
+    same, redispatch = (
+        simulated(preset("haproxy") | {"retries": retries | {"target": target}}, 12, (FAULT_NS, "crash", "server-0")).summary()["failed"]
+        for target in ("same", "redispatch"))
+    assert same > 0 == redispatch
 
 
 def test_nginx_hides_a_crash_and_tries_the_server_again_after_ten_seconds():
-    run = simulated(preset("nginx"), 12, (FAULT_NS, "crash", "server-0"))
-    out_ns, back_ns, again_ns = exclusions(run)
-    assert (out_ns, back_ns) == (1010 * MS, 11_100 * MS) and again_ns - back_ns <= 100 * MS
+    run = simulated(preset("nginx"), 13, (FAULT_NS, "crash", "server-0"))
+    first_ns, probe_ns = (row["at_server"] for row in requests(run) if row["server"] == 0 and row["at_server"] > FAULT_NS)
+    assert exclusions(run) == [first_ns] == [1010 * MS] and 10 * S < probe_ns - first_ns <= 11_100 * MS
     assert run.summary()["failed"] == 0
 
 
