@@ -108,6 +108,8 @@ def _by_server(log: Requests, current: CurrentSetup, named: bool = True) -> Work
     found = fit_by_server(log, current, named)
     if found is None:
         return None
+    if named and found.fitted.servers == 1 and current.servers != 1 and (current.servers or not found.calibration.trusted):
+        return None  # a single address often stands for several servers, as a Kubernetes Service does
     source = "fitted" if current.servers and not named else "reconstructed"
     if not found.queues:
         source = "upstream" if _known(log.upstream_ns) else "response"
