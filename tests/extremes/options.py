@@ -1,5 +1,6 @@
 """Walks a system's option schema and lists every value at a bound."""
 
+import re
 from collections.abc import Iterator
 from copy import deepcopy
 from dataclasses import dataclass
@@ -162,6 +163,7 @@ def _values(node: Json) -> list[object]:
     if node.get("type") in ("integer", "number"):
         return bounds(node)
     if node.get("maxLength", 0) >= LONG_TEXT:
-        words = ";".join("0" * node["maxLength"]) if "pattern" in node else " ".join(map(str, range(node["maxLength"])))
-        return [words[:node["maxLength"] - 1]]
+        most = node["maxLength"]
+        texts = ["0;" * most, "0123abcd " * most] if "pattern" in node else [" ".join(map(str, range(most)))]
+        return [text[:most - 1] for text in texts if re.search(node.get("pattern", ""), text[:most - 1])][:1]
     return {"null": [None], "boolean": [False, True]}.get(node.get("type"), [])
