@@ -71,8 +71,11 @@ def store_replay(file: BinaryIO, filename: str, mapping: dict | None, name: str,
         return keep(read, who, visibility, refit=True), scenario
 
 
-def keep(read: logs.Recording, who: Who, visibility: str = Visibility.PRIVATE, refit: bool = False) -> Recording:
-    """Store what was read as this person's own, unless they have it; `refit`: if they have it, replace how it was read and fitted."""
+def keep(read: logs.Recording, who: Who, visibility: str = Visibility.PRIVATE, replay: bool = False, refit: bool = False) -> Recording:
+    """Store what was read as this person's own, unless they have it.
+
+    replay: also store a Scenario that plays it. refit: if they have it, replace how it was read and fitted.
+    """
     own = next((row for row in Recording.objects.defer("arrays").filter(key=read.key) if who.made(row)), None)
     if own and not refit and (read.reading is None or "reading" in own.figures):
         return own
@@ -82,8 +85,11 @@ def keep(read: logs.Recording, who: Who, visibility: str = Visibility.PRIVATE, r
     if own:  # refitted, or kept by the first release, which remembered less of a log
         Recording.objects.filter(pk=own.pk).update(**facts)
         return Recording.objects.defer("arrays").get(pk=own.pk)
-    return Recording.objects.create(key=read.key, name=read.name[:200], rows=read.rows, span_ns=read.span_ns,
-                                    demand=read.demand_ns is not None, visibility=visibility, **facts, **who.marks())
+    with transaction.atomic():
+        if replay:
+            save_scenario(logs.replay(read, read.today), who, visibility=visibility, confirmed=True)
+        return Recording.objects.create(key=read.key, name=read.name[:200], rows=read.rows, span_ns=read.span_ns,
+                                        demand=read.demand_ns is not None, visibility=visibility, **facts, **who.marks())
 
 
 def recording_from(raw: dict, field: str) -> logs.Recording:
@@ -176,7 +182,7 @@ def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[st
 
 @lru_cache(maxsize=KEPT_LOADED)
 def _loaded(key: str, fit: str) -> logs.Recording:
-    # Key and fit stand for the content, so whoever's row it is, and whatever happens to it later, this stays right.
+    # The key and the fit identify the content, so the cached value is valid for any owner and never goes stale.
     return logs.Recording.from_bytes(bytes(row_with(key, fit).arrays))
 
 
