@@ -138,6 +138,8 @@ def _fit_traffic(config: Json, old: Config, derived: Derived, recording: Recordi
     if any(request_class.group for request_class in old.classes):
         groups = config["servers"] if isinstance(config["servers"], list) else []
         sizes = [group["count"] for group in groups if isinstance(group, dict)]
+        if name == "haproxy_round_robin":  # a table cannot serve groups, and the shares are the same
+            config["strategy"] = {"name": (name := "smooth_weighted_round_robin")}
         if strategies()[name].build or sizes != [group.count for group in old.servers]:
             findings.append(finding("classes", "groups_dropped"))
             config["classes"] = [request_class.model_dump(mode="json") | {"group": None} for request_class in old.classes]
@@ -171,6 +173,7 @@ def _lanes(setup: ProxySetup, derived: Derived, config: Config) -> list[JsonValu
         whole = config_of({"strategy": wanted}).strategy.model_dump(mode="json")
         is_refused = setup.product == "nginx" and title.startswith("random") and any(server.backup for server in derived.servers)
         is_refused |= keeps_cookies and title == "balance random(2)"  # a client's first request cannot be simulated with two draws
+        is_refused |= today["name"] == "haproxy_round_robin" and title == "balance roundrobin"  # static-rr has the same shares
         if whole not in lanes.values() and title not in lanes and not is_refused:
             lanes[title] = whole
     titles: list[JsonValue] = [{"en": f"{derived.strategy} (current)", "zh-hans": f"{derived.strategy}（当前）"}, *list(lanes)[1:]]

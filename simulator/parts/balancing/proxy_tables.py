@@ -1,11 +1,13 @@
 """Builds the lookup tables of NGINX and HAProxy, so that a key meets the same server as in the real proxy.
 
-A ring is [n, the positions of n points in ascending order, their servers]; a map is [n, n servers].
-Sources: NGINX 1.22, ngx_http_upstream_hash_module.c; HAProxy 2.6, lb_chash.c and lb_map.c.
+A ring is [n, the positions of n points in ascending order, their servers]; a map or a cycle is [n, n servers].
+Sources: NGINX 1.22, ngx_http_upstream_hash_module.c; HAProxy 2.6, lb_chash.c, lb_fwrr.c and lb_map.c.
 """
 
+from collections import deque
 from collections.abc import Sequence
 from functools import lru_cache
+from heapq import heappop, heappush
 from math import gcd
 from zlib import crc32
 
@@ -20,6 +22,8 @@ Weights = tuple[int, ...]
 NGINX_POINTS, HAPROXY_POINTS = 160, 16
 """Points on the ring per unit of weight."""
 HAPROXY_MAX_WEIGHT = 256
+HAPROXY_TURNS = 16
+"""Turns in a cycle of roundrobin per unit of weight."""
 MAX_TOTAL_WEIGHT = 4096
 """Larger weights are scaled down, which bounds the time to build a table."""
 
@@ -65,6 +69,29 @@ def haproxy_map(servers: tuple[int, ...], weights: Weights) -> Table:
         scores[best] -= total
         entries.append(servers[best])
     return np.array([total, *entries], np.int64)
+
+
+@lru_cache(maxsize=8)
+def haproxy_cycle(servers: tuple[int, ...], weights: Weights) -> Table:
+    """One cycle of HAProxy's roundrobin. A server that is due goes first; otherwise the heaviest one that has not had a turn."""
+    if len(set(weights)) <= 1:
+        return np.array([len(servers), *servers], np.int64)
+    turns = [HAPROXY_TURNS * weight for weight in weights]
+    total, unused = sum(turns), deque(sorted(range(len(servers)), key=lambda index: -turns[index]))
+    scheduled: list[tuple[int, int, int, int, int]] = []  # priority, time of insertion, index, due position, remainder
+    entries: list[int] = []
+    while scheduled or unused:
+        now = len(entries)
+        if scheduled and (scheduled[0][3] <= now or not unused):
+            _priority, _inserted, index, due, remainder = heappop(scheduled)
+        else:
+            index, due, remainder = unused.popleft(), now, 0
+        entries.append(servers[index])
+        step, remainder = divmod(total + remainder, turns[index])
+        if (due := due + step) < total:
+            priority = HAPROXY_MAX_WEIGHT * due + (remainder - turns[index]) // HAPROXY_TURNS
+            heappush(scheduled, (priority, now, index, due, remainder))
+    return np.array([len(entries), *entries], np.int64)
 
 
 def _ring(positions: Table, owners: Table) -> Table:

@@ -73,6 +73,7 @@ CHOICES = (
     {"name": "power_of_two", "choices": 3, "weighted": True},
     {"name": "haproxy_hash", "consistent": True},
     {"name": "haproxy_hash"},
+    {"name": "haproxy_round_robin", "static": True},
     {"name": "nginx_hash", "method": "ip"},
     {"name": "nginx_hash", "method": "modulo"},
     {"name": "nginx_hash", "server_hashes": "0a1b2c3d ffffffff"},

@@ -21,7 +21,7 @@ from simulator.scenarios.proxy_origin import Scope
 from simulator.systems.load_balancer.config import Config
 
 _POLICIES = {
-    "ROUND_ROBIN": ("round_robin", "smooth_weighted_round_robin"), "RANDOM": ("random",), "MAGLEV": ("maglev",),
+    "ROUND_ROBIN": ("round_robin", "smooth_weighted_round_robin", "haproxy_round_robin"), "RANDOM": ("random",), "MAGLEV": ("maglev",),
     "LEAST_REQUEST": ("least_request", "power_of_two", "haproxy_random", "least_connections", "weighted_least_connections",
                       "haproxy_leastconn"),
     "RING_HASH": ("ring_hash", "bounded_ring_hash", "source_hash", "rendezvous", "nginx_hash", "haproxy_hash")}

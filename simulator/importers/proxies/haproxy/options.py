@@ -18,6 +18,7 @@ from simulator.importers.proxies.derivation import (
     either,
     failures,
     first_choice,
+    name_of,
 )
 from simulator.importers.proxies.haproxy import vocabulary
 from simulator.importers.proxies.redaction import NAME, UNREADABLE
@@ -67,6 +68,7 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
     _strategy(reader)
     _persistence(reader, members, is_http)
     _servers(reader, members)
+    _order(reader)
     _health(reader, [member for member in members if _is_checked(member)])
     connect = reader.setting("timeout connect", _TIMES, "retries.wait_ms") or None
     _retries(reader, connect, is_http)
@@ -209,6 +211,15 @@ def _servers(reader: Reader, members: list[_Member]) -> None:
     if any("slowstart" in member.parameters for member in members):
         reader.set({"slow_start.window_ms": _shared(reader, members, "slowstart", _TIMES), "slow_start.least_weight": 0.001})
         reader.note(members[0].directive, "nearest", "slowstart", option="slow_start")
+
+
+def _order(reader: Reader) -> None:
+    """Use HAProxy's own order where it differs from smooth round robin. Its table has no slow start and no weights for backups."""
+    options, servers = reader.derived.options, [server for server in reader.derived.servers if not server.disabled]
+    active, backups = ({server.weight for server in servers if server.backup == backup} for backup in (False, True))
+    fits = "slow_start.window_ms" not in options and (len(backups) <= 1 or options["first_backup_only"])
+    if name_of(options["strategy"]) == "smooth_weighted_round_robin" and len(active) > 1 and fits:
+        reader.set({"strategy": {"name": "haproxy_round_robin", "static": "static-rr" in reader.derived.strategy}})
 
 
 def _health(reader: Reader, checked: list[_Member]) -> None:

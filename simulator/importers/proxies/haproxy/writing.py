@@ -27,7 +27,9 @@ _FIRST_CHOICES = {"round_robin": "roundrobin", "least_connections": "leastconn",
 def algorithm_of(strategy: Json) -> str | None:
     """The argument of `balance` that is closest to `strategy`; None if HAProxy has nothing like it."""
     match strategy:
-        case {"name": "round_robin" | "smooth_weighted_round_robin"}:
+        case {"name": "haproxy_round_robin", "static": True}:
+            return "static-rr"
+        case {"name": "round_robin" | "smooth_weighted_round_robin" | "haproxy_round_robin"}:
             return "roundrobin"
         case {"name": "least_connections" | "weighted_least_connections" | "haproxy_leastconn"}:
             return "leastconn"

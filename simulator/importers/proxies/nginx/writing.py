@@ -23,7 +23,7 @@ def method_of(strategy: Json, is_stream: bool = False) -> Words | None:
     """The balancing method that is closest to `strategy`: no words for round robin, None if NGINX has nothing like it."""
     key = "$remote_addr" if is_stream else "$request_uri"
     match strategy:
-        case {"name": "round_robin" | "smooth_weighted_round_robin"}:
+        case {"name": "round_robin" | "smooth_weighted_round_robin" | "haproxy_round_robin"}:
             return []
         case {"name": "least_connections" | "weighted_least_connections" | "haproxy_leastconn"}:
             return ["least_conn"]
