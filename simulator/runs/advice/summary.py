@@ -4,7 +4,7 @@ from django.conf import settings
 from django.utils import translation
 
 from simulator.importers import proxies
-from simulator.runs.advice.warnings import scenario_warnings
+from simulator.runs.advice.warnings import change_warnings, scenario_warnings
 from simulator.runs.models import Run
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.runs.recordings.storage import inputs_of
@@ -29,7 +29,8 @@ def advice_for(run: Run, prediction: Prediction | None = None) -> dict[str, obje
     if run.document["system"] != SYSTEM:
         return {}
     document = parse(run.document)
-    warnings, changes = scenario_warnings(document), proxies.lines_to_change(document, document.config)
+    changes = proxies.lines_to_change(document, document.config)
+    warnings = [*scenario_warnings(document), *change_warnings(changes)]
     by_language = {}
     for language, _name in settings.LANGUAGES if warnings or changes or prediction else ():
         with translation.override(language):

@@ -4,7 +4,9 @@ from collections.abc import Sequence
 
 from django.utils.translation import gettext
 
+from simulator.engine.words import N_
 from simulator.importers import proxies
+from simulator.importers.proxies.changes import Changes
 from simulator.runs.told import said
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.plan import cell_document, load_axis
@@ -15,10 +17,17 @@ from simulator.scenarios.warnings import setup_warnings
 MAX_VALUES = 30
 """How many values of each axis of an experiment are checked."""
 
+_INEXACT = N_("The lines to change do not give exactly the simulated setup, so these figures may not apply to them. {reason}")
+
 
 def scenario_warnings(document: ScenarioDocument) -> list[Phrase]:
     """The warnings of a scenario's proxy configuration, and the settings that its strategy ignores."""
     return list(dict.fromkeys([*proxies.warnings_of(document), *setup_warnings(document)]))
+
+
+def change_warnings(changes: Changes | None) -> list[Phrase]:
+    """A warning if the lines to change do not give the setup that was simulated."""
+    return [Phrase(_INEXACT, reason=note) for note in changes.notes[:1]] if changes and not changes.exact else []
 
 
 def scenario_notes(document: ScenarioDocument) -> dict[str, object]:

@@ -5,17 +5,19 @@ from dataclasses import dataclass
 
 from simulator.importers import logs, proxies
 from simulator.importers.proxies.scenario import config_of
-from simulator.runs.advice.warnings import scenario_warnings
+from simulator.runs.advice.warnings import change_warnings, scenario_warnings
 from simulator.runs.management.simulation_inputs import LOAD_BALANCER, Inputs
 from simulator.scenarios import validation
-from simulator.scenarios.recordings.prediction import predict
+from simulator.scenarios.recordings.prediction import Prediction, predict
 from simulator.systems.load_balancer.config import Config
 
 REFUSED_SHOWN = 3
 UNUSED_LOG = ("The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add "
               """--set 'arrivals={{"law": "recorded", "recording": "{key}"}}' --set service.law=recorded.""")
 NOT_VALIDATED = "Not validated: the model of this product follows its documentation and was never measured against it."
-INEXACT = "The lines to change do not give exactly the simulated setup, so these figures may not apply to them."
+ONE_GROUP = "--set changed only one group of servers, so there are now {total} in total. To set the size of the whole pool, use --servers."
+FLAGS = {"servers_from": "--today N for the number of servers", "workers_from": "--workers N for the workers per server",
+         "strategy_from": "--today-strategy NAME for the strategy"}
 FIGURES = ("p50_ms", "p99_ms", "mean_ms", "failed")
 
 
@@ -31,6 +33,7 @@ class Advice:
     changes: dict[str, object] | None
     sections: list[str]
     setup: str | None = None
+    hint: str | None = None
 
     def document(self, always_warnings: bool) -> dict[str, object]:
         """The keys that --json adds to the summary."""
@@ -43,6 +46,8 @@ class Advice:
         if self.setup:
             yield f"setup: {self.setup}"
         yield from (f"warning: {warning}" for warning in self.warnings if warning != self.calibration)
+        if self.hint:
+            yield f"hint: {self.hint}"
         if self.calibration:
             yield f"calibration: {self.calibration}"
         if self.prediction:
@@ -66,13 +71,32 @@ def advice_for(inputs: Inputs) -> Advice:
     sections = [_report_section(report)] if report else []
     if changes and (changes.edits or inputs.overridden):
         sections.append(f"Lines to change:\n{changes.text().rstrip()}")
-    if changes and not changes.exact:
-        warnings.append(f"{INEXACT} {' '.join(changes.notes[:1])}")
+    config = config_of(document.config)
+    warnings += [ONE_GROUP.format(total=sum(group.count for group in config.servers))] * inputs.one_group
+    warnings = list(dict.fromkeys(map(str, [*warnings, *scenario_warnings(document), *change_warnings(changes)])))
+    if prediction:
+        sections.append(_summary_section(prediction, config, len(warnings)))
     product = report["product"] if report else inputs.preset
-    return Advice(list(dict.fromkeys(map(str, [*warnings, *scenario_warnings(document)]))), calibration,
-                  prediction.document() if prediction else None, _validation(str(product).lower()) if product else None,
+    return Advice(warnings, calibration, prediction.document() if prediction else None,
+                  _validation(str(product).lower()) if product else None,
                   dict(report) if report else None, dict(changes.document(str)) if changes else None, sections,
-                  _setup(config_of(document.config)) if product or prediction else None)
+                  _setup(config) if product or prediction else None, _hint(replayed) if prediction else None)
+
+
+def _hint(replayed: list[logs.Recording]) -> str | None:
+    """The options for those parts of today's setup that the fit had to guess or infer."""
+    open_parts = [flag for name, flag in FLAGS.items() for log in replayed if log.fitted
+                  if getattr(log.fitted, name) == "guessed" or (name == "workers_from" and log.fitted.workers_from == "log")]
+    return f"To describe the setup that wrote the log, add {'; '.join(dict.fromkeys(open_parts))}." if open_parts else None
+
+
+def _summary_section(prediction: Prediction, config: Config, warnings: int) -> str:
+    """The result once more, because a terminal shows the end of a long output."""
+    active = sum(group.count for group in config.servers if not (group.backup or group.disabled))
+    lines = [f"Summary (strategy {config.strategy.name}, active servers: {active}):", prediction.sentence, *prediction.notes]
+    if prediction.logged:
+        lines.append(f"The log has p50 {_number(prediction.logged['p50_ms'])} ms and p99 {_number(prediction.logged['p99_ms'])} ms.")
+    return "\n".join(lines + [f"Warnings at the top of this output: {warnings}."] * bool(warnings))
 
 
 def _setup(config: Config) -> str:
@@ -109,6 +133,8 @@ def _prediction_lines(prediction: dict[str, object]) -> Iterator[str]:
         figure = prediction.get(name)
         if isinstance(figure, dict) and figure["value"] is not None:
             yield f"prediction.{name}: {_number(figure['value'])} (interval {_number(figure['low'])} to {_number(figure['high'])})"
+    if isinstance(logged := prediction["logged"], dict):
+        yield from (f"prediction.logged.{name}: {_number(value)}" for name, value in logged.items())
     yield f"prediction.trusted: {prediction['trusted']}"
     notes = prediction["notes"]
     yield from (f"prediction.note: {note}" for note in (notes if isinstance(notes, list) else ()))

@@ -1,5 +1,6 @@
-"""Builds what `simulate` runs from its files and options, in this order: scenario, preset, proxy configuration, --set."""
+"""Builds what `simulate` runs from its files and options, in this order: scenario, preset, proxy configuration, --set, --servers."""
 
+import re
 import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -10,6 +11,7 @@ from django.core.management.base import CommandError
 
 from simulator.engine.action import Action
 from simulator.importers import logs, proxies
+from simulator.runs.management.proxy_terms import resized, strategy_for, with_directives
 from simulator.runs.management.scenario_files import document_in
 from simulator.runs.management.wrong_files import explain_failure, reject_other_kind
 from simulator.runs.overrides import overridden
@@ -38,13 +40,14 @@ class Options:
     pairs: Sequence[str] = ()
     objective: str | None = None
     seed: int | None = None
+    servers: str | None = None
 
 
 @dataclass(frozen=True)
 class Inputs:
     """A scenario that is ready to run. `log` and `setup` are the parsed --recording and --proxy-config.
 
-    overridden: whether --set was given.
+    overridden: whether --set or --servers was given. one_group: whether --set changed the count of one of several groups.
     """
 
     document: ScenarioDocument
@@ -55,6 +58,7 @@ class Inputs:
     setup: proxies.ProxySetup | None = None
     preset: str | None = None
     overridden: bool = False
+    one_group: bool = False
 
 
 def read_inputs(options: Options) -> Inputs:
@@ -78,14 +82,18 @@ def read_inputs(options: Options) -> Inputs:
         document = parse(dict(proxies.apply(setup, document.document() if document else None, next(iter(replayed), None))))
     if document is None:
         raise CommandError("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
-    document = overridden(document, options.pairs)
+    counted = {found[1] for pair in options.pairs if (found := re.match(r"(?:config\.)?servers\.([0-9]+)\.count=", pair))}
+    one_group = bool(log or setup) and 0 < len(counted) < len(document.config.get("servers", ()))
+    document = overridden(document, with_directives(options.pairs) if document.system == LOAD_BALANCER else options.pairs)
+    if options.servers is not None:
+        document = resized(document, options.servers)
     if options.objective is not None:
         document = parse(document.document() | {"objective": parse_slo(options.objective, "--objective")})
     journal, seed = exported.get("journal"), exported.get("seed") if options.seed is None else options.seed
     if not isinstance(seed, int | None):
         raise CommandError("seed must be an integer.")
     actions = checked_journal(document, journal if isinstance(journal, list) else [])
-    return Inputs(document, recordings, actions, seed, log, setup, options.preset, bool(options.pairs))
+    return Inputs(document, recordings, actions, seed, log, setup, options.preset, bool(options.pairs or options.servers), one_group)
 
 
 def _check(options: Options) -> None:
@@ -110,7 +118,9 @@ def _proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
 
 def _log(name: str, options: Options, setup: proxies.ProxySetup | None) -> logs.Recording:
     current = setup.current() if setup else logs.CurrentSetup()
-    current = replace(current, servers=options.today or current.servers, strategy=options.today_strategy or current.strategy,
+    directive = strategy_for(options.today_strategy or "")
+    current = replace(current, servers=options.today or current.servers,
+                      strategy=str(directive["name"]) if directive else options.today_strategy or current.strategy,
                       workers=current.workers if options.workers is None else options.workers)
     mapping = loaded(options.mapping) if options.mapping else None
     if mapping is None:

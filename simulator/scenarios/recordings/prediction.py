@@ -11,7 +11,7 @@ from statistics import fmean, median
 
 import numpy as np
 
-from simulator.engine.clock import S
+from simulator.engine.clock import MS, S
 from simulator.engine.words import N_
 from simulator.judges.tail import Tail
 from simulator.scenarios.document import MAX_SEED, ScenarioDocument
@@ -57,7 +57,9 @@ _WIDE = N_("The interval extends more than 25 % from the prediction.")
 _SENSITIVE = N_("The result is sensitive to the fit: {more} % more work would raise p99 by {rise} %.")
 _OVERLOADED = N_("The servers are at or beyond their capacity, so latency depends on how long the traffic lasts.")
 _UNCALIBRATED = N_("The model has not been shown to reproduce the log on the current setup.")
-_UNKNOWN_SETUP = N_("The number of servers, their workers or the strategy was guessed. Enter them or add the proxy configuration.")
+_GUESSED_SERVERS = N_("The number of servers was guessed. Enter it or add the proxy configuration.")
+_GUESSED_WORKERS = N_("The number of workers per server was guessed. Enter it.")
+_GUESSED_STRATEGY = N_("The strategy was guessed. Enter it or add the proxy configuration.")
 _DISTRIBUTION_ONLY = N_("Only the distribution of service times could be estimated, not each request's own. {remedy}")
 _DISTURBED = N_("The log contains an outage, or requests that failed, were retried or reached no server.")
 _FAULTS = N_("The scenario has actions. The log says nothing about how the real servers would respond to them.")
@@ -79,11 +81,15 @@ class Figure:
 
 @dataclass(frozen=True)
 class Prediction:
-    """The figures by name, without latencies if no request was answered. `notes` say why it is not trusted and what would help."""
+    """The figures by name, without latencies if no request was answered. `notes` say why it is not trusted and what would help.
+
+    logged: the latencies of the log's successful requests, for comparison.
+    """
 
     figures: Mapping[str, Figure]
     trusted: bool
     notes: tuple[Phrase, ...]
+    logged: Mapping[str, float] | None = None
 
     @property
     def sentence(self) -> Phrase:
@@ -100,7 +106,7 @@ class Prediction:
         """The prediction as JSON. `render` converts each sentence."""
         figures = {name: {"value": found.value, "low": found.low, "high": found.high} for name, found in self.figures.items()}
         return {**dict.fromkeys(LATENCIES), **figures, "trusted": self.trusted, "sentence": render(self.sentence),
-                "notes": [render(note) for note in self.notes]}
+                "notes": [render(note) for note in self.notes], "logged": self.logged and dict(self.logged)}
 
 
 @dataclass(frozen=True)
@@ -146,7 +152,18 @@ def predict(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: i
         figures[figure] = _latency(figure, median(outcome.latencies[figure] for outcome in central), runs, fitted)
     doubts = [*_doubts_about_fit(fitted, recording), *_doubts_about_scenario(document, fitted, recording),
               *_doubts_about_result(figures, runs, fitted, whole)]
-    return Prediction(figures, not doubts, (*doubts, *[Phrase(fit_notes.CLOCK_FIELD)] * (bool(doubts) and fitted.coarse)))
+    return Prediction(figures, not doubts, (*doubts, *[Phrase(fit_notes.CLOCK_FIELD)] * (bool(doubts) and fitted.coarse)), _logged(recording))
+
+
+def _logged(recording: Recording) -> dict[str, float] | None:
+    durations, status = recording.duration_ns, recording.status
+    if durations is None:
+        return None
+    durations = durations[(durations >= 0) & (True if status is None else status < fit_notes.SERVER_ERROR)]
+    if not len(durations):
+        return None
+    values = (*np.quantile(durations, (0.5, 0.99), method="inverted_cdf"), durations.mean())
+    return {name: float(value) / MS for name, value in zip(LATENCIES, values, strict=True)}
 
 
 def _outcome(document: ScenarioDocument, name: str, recording: Recording, seed: int) -> _Outcome:
@@ -218,8 +235,12 @@ def _doubts_about_fit(fitted: Fitted, recording: Recording) -> Iterator[Phrase]:
         yield Phrase(fit_notes.FOREIGN_SERVERS, count=fitted.foreign)
     if fitted.verdict != "good":
         yield Phrase(_UNCALIBRATED)
-    if "guessed" in (fitted.servers_from, fitted.workers_from) or (fitted.strategy_from == "guessed" and not fitted.named):
-        yield Phrase(_UNKNOWN_SETUP)
+    if fitted.servers_from == "guessed":
+        yield Phrase(_GUESSED_SERVERS)
+    if fitted.workers_from == "guessed":
+        yield Phrase(_GUESSED_WORKERS)
+    if fitted.strategy_from == "guessed" and not fitted.named:
+        yield Phrase(_GUESSED_STRATEGY)
     if fitted.unsure == 1.0:
         yield Phrase(_DISTRIBUTION_ONLY, remedy=Phrase(fit_notes.SERVER_FIELD))
     if fitted.disturbed or (status is not None and np.count_nonzero(status >= fit_notes.SERVER_ERROR) > MAX_DISTURBED * rows):

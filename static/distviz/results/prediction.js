@@ -12,12 +12,17 @@ const FIGURES = [
 export function Predictions({ lanes }) {
   const rows = lanes.flatMap(({ run, title }) => (run.summary?.prediction ? [{ id: run.id, title, ...run.summary.prediction }] : []));
   if (rows.length === 0) return null;
+  const { logged } = rows[0];
   const notes = byLanes(rows.map((row) => [row.title, row.p50_ms ? row.notes : [row.sentence]]));
   return html`<section class="panel prediction" aria-label=${t("Prediction for the real system")}>
     <h2>${t("Prediction for the real system")}</h2>
     <p class="field-help">${t("Estimated from several replays of the log. The intervals include the uncertainty of the fit.")}</p>
+    ${logged && html`<div class="prediction-lane">
+      <p><b>${t("In the log")}</b></p>
+      <dl>${FIGURES.map(([key, name, say]) => html`<div key=${key}>${key in logged && html`<dt>${name()}</dt><dd>${say(logged[key])}</dd>`}</div>`)}</dl>
+    </div>`}
     ${rows.map((row) => html`<div class="prediction-lane" key=${row.id}>
-      <p>${lanes.length > 1 && html`<b>${row.title}</b> `}
+      <p><b>${lanes.length > 1 ? row.title : t("Predicted")}</b>
         <span class="tag ${row.trusted ? "ok" : "unknown"}">${row.trusted ? t("can be trusted") : t("only an indication")}</span></p>
       <dl>${FIGURES.map(([key, name, say]) => row[key] && html`<div key=${key}><dt>${name()}</dt><dd>${say(row[key].value)}</dd>
         ${row[key].high > 0 && html`<dd class="interval">${t("{least} to {most}", { least: say(row[key].low), most: say(row[key].high) })}</dd>`}</div>`)}</dl>

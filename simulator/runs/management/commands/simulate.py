@@ -42,13 +42,14 @@ class Command(BaseCommand):
         parser.add_argument("--seed", type=int, help="override the scenario's seed")
         parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=(
             "override an option, e.g. arrivals.rate_per_s=200, strategy.name=random, servers.0.count=5, duration_s=10"))
+        parser.add_argument("--servers", metavar="N", help="simulate N servers behind the load balancer; +N adds some and -N removes some")
         parser.add_argument("--recording", metavar="FILE", help="a request log to replay (CSV, JSON Lines or access log, optionally gzipped)")
         parser.add_argument("--mapping", metavar="JSON", help='the column mapping, e.g. {"demand": "ms", ...} (default: detected)')
         parser.add_argument("--today", type=int, metavar="SERVERS", help=(
             "the number of servers that handled the logged traffic; used to separate service time from queueing time"))
         parser.add_argument("--workers", type=int, metavar="N", help="how many requests each of those servers processes at the same time")
         parser.add_argument("--today-strategy", metavar="NAME", help=(
-            "the strategy that balanced the logged traffic, e.g. round_robin or least_connections (default: that of --proxy-config)"))
+            "the strategy that balanced the logged traffic, e.g. round_robin or least_conn (default: that of --proxy-config)"))
         parser.add_argument("--proxy-config", metavar="FILE", help=(
             "take the load balancer from nginx.conf, the output of nginx -T, haproxy.cfg or Envoy YAML; - for standard input"))
         parser.add_argument("--upstream", metavar="NAME", help="the upstream, backend or cluster to simulate, if the file has several")
@@ -59,7 +60,7 @@ class Command(BaseCommand):
         parser.add_argument("--json", action="store_true", help="print the full summary as JSON")
 
     def handle(self, *args, scenario=None, seed=None, pairs=(), recording=None, mapping=None, today=None, objective=None, json=False, systems=None,
-               workers=None, today_strategy=None, proxy_config=None, upstream=None, preset=None, **options):
+               workers=None, today_strategy=None, proxy_config=None, upstream=None, preset=None, servers=None, **options):
         """Print the summary; CommandError with one sentence where something is wrong."""
         if scenario is not None and systems is None:
             check_name(scenario)
@@ -71,7 +72,7 @@ class Command(BaseCommand):
             use_systems(systems, self.stderr)
             output = self._output(json, scenario=scenario, seed=seed, pairs=pairs, recording=recording, mapping=mapping, today=today,
                                   workers=workers, today_strategy=today_strategy, proxy_config=proxy_config, upstream=upstream,
-                                  preset=preset, objective=objective)
+                                  preset=preset, objective=objective, servers=servers)
         except Mistake as mistake:
             raise CommandError(f"{mistake.sentence} {ANSWERS.get(mistake.field, '')}".strip()) from None
         except NodeError as error:
