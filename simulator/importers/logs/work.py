@@ -205,7 +205,7 @@ def _estimated(log: Requests, current: CurrentSetup) -> Work:
                            Pool.equal(found.servers, observed.workers, found.strategy), current.servers is not None,
                            found.steeper * float(observed.concurrency.mean()))
     if observed.workers > (current.workers or 1) and calibration.trusted:  # one of many guesses fits easily
-        calibration = replace(calibration, verdict="rough")
+        calibration = replace(calibration, verdict="rough", unconfirmed=True)
     fitted = _described(observed, candidates, current, calibration)
     return Work(_filled(_as_integers(work), timed_rows), "fitted" if current.servers else "quiet", calibration, fitted,
                 fit_notes.of_estimate(fitted))

@@ -18,8 +18,13 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.proxy_origin import ProductKey, ProxyOrigin
 from simulator.systems.load_balancer.config import Config
+from simulator.systems.load_balancer.config.ignored import ignores_weights
 
 NOTHING = N_("The configuration already has these settings: there is nothing to change.")
+_NO_STRATEGY = N_("{product} has no strategy like {strategy}, so the strategy is not changed.")
+_NEAREST = N_("{product} has no exact equivalent of {strategy} here. The lines give {directive}, which is simulated as {actual}.")
+_UNWEIGHTED = N_("{strategy} ignores the weights, but {directive} in {product} uses them. To simulate what the lines give, "
+                 "choose {actual}.")
 _OPTIONS_LISTED = 8
 
 
@@ -135,8 +140,7 @@ def _differences(origin: ProxyOrigin, plan: Plan, goal: Goal, has_strategy: bool
     notes = []
     if "strategy" in paths:
         paths.remove("strategy")
-        sentence = (N_("{product} has no strategy like {strategy}, so the strategy is not changed.") if not has_strategy else
-                    N_("{product} has no exact equivalent of {strategy} here. The lines give {directive}, which is simulated as {actual}."))
+        sentence = _NO_STRATEGY if not has_strategy else _UNWEIGHTED if ignores_weights(goal.wanted) else _NEAREST
         notes.append(Phrase(sentence, product=product.name, strategy=goal.wanted.strategy.name, directive=result.strategy,
                             actual=name_of(result.options["strategy"])))
     if "servers.count" in paths:

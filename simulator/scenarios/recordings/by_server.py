@@ -121,7 +121,8 @@ class _Fitter:
         if current.servers not in (None, fitted.servers, total):
             self._notes.append(Phrase(fit_notes.OTHER_COUNT, logged=fitted.servers, given=current.servers))
         demand, start = self._whole_log(scale)
-        return ServerFit(demand, start, self._queues, fitted, calibration, self._notes + fit_notes.of_servers(fitted, self._queues))
+        notes = self._notes + fit_notes.of_servers(fitted, self._queues, current.strategy is not None)
+        return ServerFit(demand, start, self._queues, fitted, calibration, notes)
 
     def _infer_workers(self) -> list[tuple[NDArray[np.bool_], Workers]]:
         """For each level of request rate, its servers and their workers; the level with the most requests first."""

@@ -35,6 +35,9 @@ DRAWS = 6
 _GIVEN = N_("A replay on {servers} servers with {strategy}")
 _FOUND = N_("The best fit for the log is {servers} servers with {strategy}. A replay on that setup")
 _WITH_WORKERS = N_("A replay on {servers} servers of {workers} workers with {strategy}")
+_ONE_SERVER = N_("A replay on one server")
+_ONE_WITH_WORKERS = N_("A replay on one server of {workers} workers")
+_ONE_FOUND = N_("The best fit for the log is one server. A replay on that setup")
 VERDICTS = {
     "good": N_("{replay} matches latencies that it was not fitted to: {errors}. This checks the current setup only; each prediction "
                "has its own interval."),
@@ -45,6 +48,11 @@ VERDICTS = {
                     "unreliable. If each server handles several requests concurrently, enter the number of workers per server."),
 }
 _ERRORS = N_("p50 is off by {p50} % and p99 by {p99} %, of which sampling error can explain {p50_allowed} % and {p99_allowed} %")
+_MORE_ERRORS = N_("{errors}, but the mean is off by {mean} % and p90 by {p90} %")
+_UNCONFIRMED = N_("{replay} matches latencies that it was not fitted to: {errors}. That does not confirm the setup, because other numbers "
+                  "of workers may match as well. Use this model to rank strategies, not to predict latencies.")
+_OTHER_SLOWDOWN = N_("{replay} has about the logged latencies ({errors}), but they depend on the load in another way than in the log. "
+                     "Check the number of workers per server before you rely on this model.")
 
 STORED_ONLY = (
     N_("{replay} matches the logged latencies, including at peak load. The model is reliable."),
@@ -61,6 +69,7 @@ class Calibration:
     """Logged and replayed response times in ns: quantiles at SHARES, and means. `given` is False if the server count was estimated.
 
     allowance: the relative sampling error that is tolerated for the mean and each of FIGURES.
+    unconfirmed: the verdict was lowered because the workers are the best of many guesses.
     """
 
     servers: int
@@ -73,6 +82,7 @@ class Calibration:
     replay_mean: float
     allowance: tuple[float, ...] = (0.0,) * (1 + len(FIGURES))
     workers: int = 1
+    unconfirmed: bool = False
 
     @property
     def trusted(self) -> bool:
@@ -87,14 +97,30 @@ class Calibration:
     @property
     def sentence(self) -> Phrase:
         """The verdict."""
-        setup = {"servers": self.servers, "strategy": Phrase(STRATEGIES[self.strategy])}
-        replay = Phrase(_WITH_WORKERS, workers=self.workers, **setup) if self.workers > 1 else Phrase(
-            _GIVEN if self.given else _FOUND, **setup)
-        errors: dict[str, str] = {}
-        for (name, share), allowed in zip(FIGURES.items(), self.allowance[1:], strict=True):
-            error = self.replay[SHARES.index(share)] / max(self.log[SHARES.index(share)], 1.0) - 1
-            errors |= {name: f"{100 * abs(error):.0f}", f"{name}_allowed": f"{100 * allowed:.0f}"}
-        return Phrase(VERDICTS[self.verdict], replay=replay, errors=Phrase(_ERRORS, **errors))
+        names, template = ("mean", *FIGURES), VERDICTS[self.verdict]
+        percents = {name: f"{100 * error:.0f}" for name, error in zip(names, self.errors, strict=True)}
+        allowed = {f"{name}_allowed": f"{100 * error:.0f}" for name, error in zip(names, self.allowance, strict=True)}
+        beyond = {name for name, excess in zip(names, self.errors - self.allowance, strict=True) if excess > GOOD[0]}
+        errors = Phrase(_ERRORS, **percents, **allowed)
+        if beyond and beyond.isdisjoint(("p50", "p99")):
+            errors = Phrase(_MORE_ERRORS, errors=errors, **percents)
+        if not beyond and self.verdict in ("rough", "poor"):
+            template = _UNCONFIRMED if self.unconfirmed else _OTHER_SLOWDOWN
+        return Phrase(template, replay=self._replay(), errors=errors)
+
+    @property
+    def errors(self) -> Floats:
+        """The relative difference between replay and log, for the mean and each of FIGURES."""
+        places = [SHARES.index(share) for share in FIGURES.values()]
+        replayed, logged = np.array([self.replay_mean, *self.replay[places]]), np.array([self.log_mean, *self.log[places]])
+        errors: Floats = np.abs(replayed / np.maximum(logged, 1.0) - 1)
+        return errors
+
+    def _replay(self) -> Phrase:
+        several, single = ((_WITH_WORKERS, _ONE_WITH_WORKERS) if self.workers > 1 else (_GIVEN, _ONE_SERVER) if self.given else
+                           (_FOUND, _ONE_FOUND))
+        return Phrase(several if self.servers > 1 else single, servers=self.servers, workers=self.workers,
+                      strategy=Phrase(STRATEGIES[self.strategy]))
 
     def document(self, render: Callable[[str], object]) -> dict[str, object]:
         """The calibration as JSON. `render` converts the sentence."""
@@ -161,11 +187,7 @@ def _fold_scales(log: Estimated, pool: Pool, blocks: list[Indices]) -> Floats:
 
 
 def _rated(calibration: Calibration, slowdown: float) -> Calibration:
-    places = [SHARES.index(share) for share in FIGURES.values()]
-    replayed = np.array([calibration.replay_mean, *calibration.replay[places]])
-    logged = np.array([calibration.log_mean, *calibration.log[places]])
-    error = float(np.max(np.abs(replayed / np.maximum(logged, 1.0) - 1) - calibration.allowance))
-    return replace(calibration, verdict=_verdict(error, slowdown))
+    return replace(calibration, verdict=_verdict(float(np.max(calibration.errors - calibration.allowance)), slowdown))
 
 
 def _sampling_error(response: Floats) -> Floats:

@@ -31,8 +31,9 @@ CLOCK_FIELD = N_("The timestamps are coarse, so the exact arrival times were sam
 _OTHER_STRATEGY = N_("The log does not look like the given strategy. It looks like {strategy}, which was used for the fit.")
 _GUESSED_STRATEGY = N_("The strategy was not given. The log fits {strategy} best; enter the strategy if that is wrong.")
 _WORKERS_FOUND = N_("Workers per server: {workers}, inferred from how requests queue at each server. Enter the number if you know it.")
-_WORKERS_AT_LEAST = N_("The servers show no queueing, so their capacity is unknown. Workers per server: {workers} assumed, from the "
+_WORKERS_AT_LEAST = N_("Too few requests queued at the servers to reveal their capacity. Workers per server: {workers} assumed, from the "
                        "concurrency in the log. Enter the real number before you remove servers or add load.")
+_SERVERS_GUESSED = N_("Number of servers: {servers} guessed. The verdicts on capacity are about that setup, which may not be yours.")
 _WORKERS_ASSUMED = N_("Workers per server: {workers} assumed, because the log does not name the servers. Enter the number if you know it.")
 _SPEEDS = N_("The servers differ in speed: the fastest is {ratio} times as fast as the slowest.")
 _RIVALS = N_("Other setups explain the log about as well, and need {low} % to {high} % of the estimated capacity. {remedy}")
@@ -49,9 +50,9 @@ def other_strategy(strategy: str) -> Phrase:
     return Phrase(_OTHER_STRATEGY, strategy=Phrase(STRATEGIES[strategy]))
 
 
-def of_servers(fitted: Fitted, queues: bool) -> list[Phrase]:
-    """The notes for a fit in which the server of each request is known."""
-    notes, speeds = _strategy(fitted), [group.speed for group in fitted.groups]
+def of_servers(fitted: Fitted, queues: bool, has_strategy: bool) -> list[Phrase]:
+    """The notes for a fit in which the server of each request is known. `has_strategy`: the user gave one, right or wrong."""
+    notes, speeds = [] if has_strategy else _strategy(fitted), [group.speed for group in fitted.groups]
     if fitted.workers_from != "given":
         workers = ", ".join(map(str, sorted({group.workers for group in fitted.groups})))
         notes.append(Phrase(_WORKERS_FOUND if queues else _WORKERS_AT_LEAST, workers=workers))
@@ -63,6 +64,8 @@ def of_servers(fitted: Fitted, queues: bool) -> list[Phrase]:
 def of_estimate(fitted: Fitted) -> list[Phrase]:
     """The notes for a fit to latencies alone."""
     notes = _strategy(fitted)
+    if fitted.servers_from == "guessed" and fitted.servers:
+        notes.append(Phrase(_SERVERS_GUESSED, servers=fitted.servers))
     if fitted.servers_from == "given" and fitted.workers_from != "given":
         notes.append(Phrase(_WORKERS_ASSUMED, workers=fitted.usual.workers))
     factors = [1.0, *(explanation.work for explanation in fitted.explanations)]

@@ -29,7 +29,7 @@ def ignored_settings(config: Config) -> Iterator[tuple[str, dict[str, str]]]:
     ramps = uses_weights(config) and _reads(strategy.pick, PICK_WEIGHT)
     per_server = any(group.max_fails is not None or group.fail_timeout_ms is not None for group in config.servers)
     for sentence, applies in (
-        (WEIGHTS, has_unequal_weights(config) and not _is_weighted(strategy)),
+        (WEIGHTS, ignores_weights(config)),
         (SLOW_START, config.slow_start.window_ms is not None and not ramps),
         (ZONES, config.zones.routing != "any" and config.zones.count > 1 and not by_zone(config)),
         (TARGET, config.retries.target != "any" and config.retries.retrier == "client"),
@@ -39,6 +39,11 @@ def ignored_settings(config: Config) -> Iterator[tuple[str, dict[str, str]]]:
     ):
         if applies:
             yield sentence, {"strategy": strategy.title} if "{strategy}" in sentence else {}
+
+
+def ignores_weights(config: Config) -> bool:
+    """Whether the servers have different weights that the strategy does not use."""
+    return has_unequal_weights(config) and not _is_weighted(named(config.strategy.name))
 
 
 def _is_weighted(strategy: Strategy) -> bool:
