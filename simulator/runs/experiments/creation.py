@@ -28,6 +28,7 @@ from simulator.runs.runs.recompute import came_from
 from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.experiments import plan as experiments
 from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options
+from simulator.scenarios.experiments.server_groups import main_group
 from simulator.scenarios.replayed import resampled
 
 WHOLE = ("config", "duration_s", "objective")
@@ -138,7 +139,8 @@ def _usual_sizing(document: ScenarioDocument, found: list[dict]) -> dict | None:
     """Looks among one to four times the servers there are, or a few more."""
     if document.facts.lose_servers is None:
         return None
-    servers = next((option for option in found if document.facts.lose_servers(document.options, option["path"], 0) is not None), None)
+    counts = [option for option in found if document.facts.lose_servers(document.options, option["path"], 0) is not None]
+    servers = next((option for option in counts if option["path"] == main_group(document)), next(iter(counts), None))
     if servers is None:
         return None
     promised = document.objective or Objective()

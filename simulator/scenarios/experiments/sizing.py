@@ -15,6 +15,7 @@ from simulator.scenarios.experiments.axes import amount, called, cells as cells_
 from simulator.scenarios.experiments.cell import is_stable, unanswered_share
 from simulator.scenarios.experiments.headlines import AND, OR_MORE, joined, listed
 from simulator.scenarios.experiments.prediction_interval import interval
+from simulator.scenarios.experiments.server_groups import total_note
 from simulator.scenarios.mistake import Phrase
 
 LOOK = 5
@@ -170,6 +171,9 @@ def _priced(said: Phrase, size: dict) -> Phrase:
 def sentence(document: ScenarioDocument, plan: dict, found: Sequence[dict]) -> Phrase:
     """One sentence that sums all Cells up, and what it takes for granted where servers are lost."""
     answer, lost = _answer(document, plan, found), plan["sizing"]["lost"]
+    sizes = [size["servers"] for size in found if size["servers"] is not None]
+    if sizes and all(size["over"] for size in found) and (total := total_note(document, plan["sizing"]["servers"], min(sizes))):
+        answer = joined([answer, total])
     return joined([answer, Phrase(ONE_LOST) if lost == 1 else Phrase(LOST, lost=lost)]) if lost and all(size["over"] for size in found) else answer
 
 

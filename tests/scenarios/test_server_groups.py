@@ -1,0 +1,27 @@
+"""A sizing of a pool with several groups of servers says how many servers there are in total."""
+
+import pytest
+
+from simulator.scenarios.document import FORMAT, parse
+from simulator.scenarios.experiments import sizing
+from simulator.scenarios.experiments.server_groups import main_group
+
+pytestmark = pytest.mark.proof
+
+PLAN = {"axes": [], "sizing": {"servers": "servers.1.count", "low": 1, "high": 9, "percentile": 0.99, "below_ms": 100, "lost": 0}}
+
+
+def pool(*groups):
+    return parse({"format": FORMAT, "system": "load_balancer", "config": {"servers": list(groups)}})
+
+
+def test_the_largest_active_group_is_sized_and_the_total_is_reported():
+    document = pool({"count": 2}, {"count": 3}, {"count": 5, "backup": True}, {"count": 1, "speed": 0.5})
+    assert main_group(document) == "servers.1.count"
+    sentence = sizing.sentence(document, PLAN, [{"at": [], "servers": 4, "over": True}])
+    assert sentence.endswith("is 4. This counts only server group 2. With the other groups, the total is 7 (now: 6).")
+
+
+def test_a_single_active_group_needs_no_total():
+    document = pool({"count": 2, "backup": True}, {"count": 3})
+    assert sizing.sentence(document, PLAN, [{"at": [], "servers": 4, "over": True}]).endswith(" is 4.")
