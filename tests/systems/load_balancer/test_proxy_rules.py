@@ -169,3 +169,14 @@ def test_blind_weighted_strategies_share_requests_by_weight(strategy):
 def test_workers_accept_connections_in_runs_of_sixteen():
     attempts = simulate("nginx", {"balancers": {"count": 3, "placement": "in_runs"}}, 3)
     assert [row["balancer"] for row in attempts[:64]] == [0] * 16 + [1] * 16 + [2] * 16 + [0] * 16
+
+
+@pytest.mark.parametrize(("weights", "static", "logged"), [
+    ((4, 3, 1, 1, 1), False, "0102103014010210301401021030140102103014"),
+    ((4, 3, 1, 1, 1), True, "0101021034010102103401010210340101021034"),
+    ((100, 50, 100, 20), False, "0202102302102021020213020210202102302102"),
+    ((100, 50, 100, 20), True, "0120201202012302012020120230120201202012"),
+    ((1, 1, 2, 2, 3, 3), False, "4523450142534523450142534523450142534523")])
+def test_weighted_round_robin_has_the_order_that_haproxy_2_6_had(weights, static, logged):
+    options = {"strategy": {"name": "haproxy_round_robin", "static": static}, "servers": [{"count": 1, "weight": w} for w in weights]}
+    assert "".join(str(rows[0]["server"]) for rows in by_request(simulate("haproxy", options, 1)))[:40] == logged
