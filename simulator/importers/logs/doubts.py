@@ -13,6 +13,9 @@ from simulator.importers.logs.work import Work
 GUESSED = ("upstream", "fitted", "quiet", "few")
 """Sources of work that leave a doubt."""
 
+_ZERO_SHARE = 0.05
+"""The fraction of requests with zero service time that is worth a warning. Rounding to milliseconds alone produces one or two percent."""
+
 
 def doubts(log: Requests, work: Work) -> list[Phrase]:
     """Warnings, a sentence each, the weightiest first."""
@@ -33,4 +36,6 @@ def _long(span_ns: int) -> Phrase | None:
 
 def _no_work(demand_ns: NDArray[np.int64] | None) -> Phrase | None:
     count = 0 if demand_ns is None else int(np.count_nonzero(demand_ns == 0))
-    return Phrase(N_("Requests with zero service time: {count:,}."), count=count) if count else None
+    if demand_ns is None or count < _ZERO_SHARE * len(demand_ns):
+        return None
+    return Phrase(N_("Requests with zero service time: {count:,}."), count=count)
