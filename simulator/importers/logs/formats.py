@@ -82,7 +82,8 @@ class Lines:
         return replace(own, within=False), own
 
     def _rows(self, found: list[tuple[str, ...]], order: list[int], line: int) -> Rows:
-        *columns, odd = zip(*found, strict=True)
+        flat, width = list(chain.from_iterable(found)), len(found[0])  # zip(*found) would create an iterator for each row
+        *columns, odd = (flat[at::width] for at in range(width))
         lines = range(line, line + len(found))
         whole = Rows([columns[at] for at in order], lines)
         if any(odd) or not all(columns[0]):
