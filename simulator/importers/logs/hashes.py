@@ -67,7 +67,7 @@ def _normalized_path(text: str) -> bytes:
 
 def _address(text: str, port_follows: bool = False) -> tuple[str, bytes]:
     """A client's address without its port, as text and in network byte order. The bytes are empty if it is not an IP address."""
-    host = text.partition(",")[0].strip()
+    host = text.partition(",")[0].strip().rpartition(" ")[2]  # HAProxy's first column includes a syslog prefix
     if host.startswith("["):
         host = host[1:].partition("]")[0]
     shortened = host.rpartition(":")[0]
