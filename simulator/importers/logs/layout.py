@@ -7,6 +7,9 @@ from functools import lru_cache
 
 from simulator.engine.words import N_
 from simulator.importers.logs.formats import Combined, Cutter, Fields, Lines, Rows, Table, reading
+from simulator.importers.logs.haproxy_columns import WithComputed
+from simulator.importers.logs.haproxy_format import PREFIXES as HAPROXY_PREFIXES
+from simulator.importers.logs.haproxy_format import haproxy_pattern, is_haproxy
 from simulator.importers.logs.jmeter import COLUMNS as JMETER_COLUMNS
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.mapping import Mapping
@@ -40,6 +43,8 @@ _SEPARATOR = re.compile(r'"?sep=(.)"?,*$', re.I)
 def cutter(mapping: Mapping, head: list[str]) -> Cutter:
     """The parser that splits a file starting with `head` into the columns that `mapping` refers to."""
     known = KNOWN.get(mapping.format)
+    if mapping.pattern and is_haproxy(mapping.pattern):
+        return WithComputed(fitted(mapping.pattern, tuple(line[:SEEN] for line in head))[0])
     if mapping.pattern and json_names(mapping.pattern):
         return objects(head)
     if pattern := mapping.pattern or (known.patterns[0] if known and known.patterns else ""):
@@ -103,9 +108,10 @@ def table(head: list[str], delimiter: str, header: bool) -> Table:
 @lru_cache(maxsize=256)
 def fitted(text: str, head: tuple[str, ...], others: str = "") -> tuple[Lines, float]:
     """The parser for a pattern, strict or loose, that matches the most lines, and the fraction that it matches."""
-    pattern, best, best_share = parsed(text), None, -1.0
+    haproxy = is_haproxy(text)
+    pattern, best, best_share = haproxy_pattern(text) if haproxy else parsed(text), None, -1.0
     lines = [line for line in head if line.strip() and not (others and re.match(others, line))]
-    for before in PREFIXES:
+    for before in PREFIXES + HAPROXY_PREFIXES * haproxy:
         for loose in (False, True):
             found = Lines(pattern, Manner(loose, before), N_("does not match this format"), others)
             share = len(first_rows(found, lines)) / max(len(lines), 1)

@@ -7,6 +7,8 @@ from pydantic import BaseModel, ConfigDict, Field, model_serializer
 
 from simulator.engine.words import N_
 from simulator.scenarios.checked import checked, loaded
+from simulator.importers.logs.haproxy_columns import haproxy_roles
+from simulator.importers.logs.haproxy_format import is_haproxy
 from simulator.importers.logs.hashes import Hash
 from simulator.importers.logs.known import KNOWN, Known
 from simulator.importers.logs.patterns import roles
@@ -23,6 +25,7 @@ Format = Literal[
 OPTIONAL = ("server", "retries", "queued", "client", "backend")
 """Columns of a known format that a custom pattern may leave out."""
 
+_MAX_PATTERN = 4000
 _FIRST = {"format", "header", "delimiter", "time", "time_unit", "demand", "demand_factor"}
 
 
@@ -61,7 +64,7 @@ class Mapping(BaseModel):
 
     time_is: Literal["start", "end"] = Field(default="start", title=N_("Timestamp position (start or end)"))
     spread: bool = Field(default=False, title=N_("Spread out requests with the same timestamp"))
-    pattern: str | None = Field(default=None, title=N_("Log format string"), min_length=1, max_length=4000)
+    pattern: str | None = Field(default=None, title=N_("Log format string"), min_length=1, max_length=_MAX_PATTERN)
     duration: str | None = Field(default=None, title=N_("Duration"), min_length=1, max_length=200)
     duration_factor: float | None = Field(
         default=None, title=N_("Duration factor"), gt=0, le=1e6, json_schema_extra={"unit": "s"},
@@ -103,6 +106,8 @@ def known_fields(known: Known, pattern: str) -> dict[str, object]:
 
 def _of_pattern(told: dict) -> dict:
     """What a known pattern, or the variables of another, say without being asked."""
+    if isinstance(told.get("pattern"), str) and is_haproxy(told["pattern"][:_MAX_PATTERN]):
+        return haproxy_roles(told["pattern"][:_MAX_PATTERN], "time" in told)
     known = KNOWN.get(told["format"]) if isinstance(told.get("format"), str) else None
     if known and known.patterns and known.mapping:
         return known_fields(known, str(told.get("pattern") or known.patterns[0]))

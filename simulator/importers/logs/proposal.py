@@ -14,6 +14,7 @@ from simulator.importers.logs.choice import (
 from simulator.importers.logs.dialects import dialect_of
 from simulator.importers.logs.duplicates import proposed_conditions
 from simulator.importers.logs.formats import Combined, Cutter, Fields
+from simulator.importers.logs.haproxy_detection import check_dialect, checked_proposal
 from simulator.importers.logs.inference import inferred
 from simulator.importers.logs.jmeter import headerless_delimiter
 from simulator.importers.logs.known import KNOWN, SUMMARIES, Known
@@ -40,16 +41,26 @@ _SETTLED_BY = {"time": ("time_unit", "time_is"), "duration": ("duration_factor",
 _FACTORS = ((r"tokens?$|length$", 0.02), (r"duration|request.?time|service.?time", 1.0))
 
 
-def propose(head: list[str]) -> Mapping:
-    """A Mapping that suits a file which begins with the lines `head`; Mistake where no column can be a time."""
-    mapping = _proposed(head)
+def propose(head: list[str], timed: bool = False) -> Mapping:
+    """A Mapping that suits a file which begins with the lines `head`; Mistake where no column can be a time.
+
+    timed: the user names the duration column, so a HAProxy log needs no log-format.
+    """
+    mapping = _proposed(head) if timed else checked_proposal(_proposed, head)
     cutting = cutter(mapping, head)
-    rows = first_rows(cutting, head)
-    places = column_indices(mapping.time, cutting.columns)
-    texts = [" ".join(row[at] for at in places) for row in rows]
-    times = Times(time_unit(mapping, texts)[0], decimal_mark(texts, mapping.delimiter)).column(texts)
-    if conditions := proposed_conditions(mapping, cutting.columns, list(zip(*rows, strict=True))):
+    if conditions := proposed_conditions(mapping, cutting.columns, list(zip(*first_rows(cutting, head), strict=True))):
         mapping = mapping.model_copy(update={"only": conditions})
+    return _with_spread(mapping, head)
+
+
+def _with_spread(mapping: Mapping, head: list[str]) -> Mapping:
+    """`mapping`, with `spread` set if its timestamps are coarse."""
+    cutting = cutter(mapping, head)
+    places = column_indices(mapping.time, cutting.columns)
+    if not places:
+        return mapping
+    texts = [" ".join(row[at] for at in places) for row in first_rows(cutting, head)]
+    times = Times(time_unit(mapping, texts)[0], decimal_mark(texts, mapping.delimiter)).column(texts)
     ticking = mapping.format in KNOWN and KNOWN[mapping.format].tick_ns
     return mapping.model_copy(update={"spread": True}) if ticking or tick_of(times[times != BAD]) else mapping
 
@@ -59,8 +70,11 @@ def agreed(mapping: Mapping | dict[str, Any] | None, head: list[str]) -> Mapping
     if isinstance(mapping, Mapping):
         return mapping
     if mapping and ("format" in mapping or "pattern" in mapping):
-        return parse_mapping(_columns(mapping, head) | mapping)
-    proposed = propose(head)
+        if isinstance(mapping.get("pattern"), str) and "time" not in mapping:
+            check_dialect(mapping["pattern"][:SEEN], head)
+        given = parse_mapping(_columns(mapping, head) | mapping)
+        return given if "format" in mapping or "spread" in mapping else _with_spread(given, head)
+    proposed = propose(head, timed="duration" in (mapping or ()))
     if not mapping:
         return proposed
     settled = {name for role, names in _SETTLED_BY.items() if role in mapping for name in names}

@@ -11,6 +11,7 @@ from simulator.importers.logs.backends import Backends
 from simulator.importers.logs.duplicates import counting_doubt
 from simulator.importers.logs.endpoints import Endpoints, keys
 from simulator.importers.logs.formats import Cutter
+from simulator.importers.logs.haproxy_detection import timer_doubt
 from simulator.importers.logs.hashes import hashes, source_role
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import column_indices, first_rows
@@ -33,7 +34,7 @@ class Roles:
     indices: the columns to extract.
     time_guess, length_guess: the guessed units of timestamps and durations, or "" if they are known.
     notation: how the durations are written (see unit_evidence).
-    doubt: a warning if rows may not be separate requests, or None.
+    doubt: a warning if rows may not be separate requests or their times may be inexact, or None.
     """
 
     def __init__(self, mapping: Mapping, parser: Cutter, head: list[str]):
@@ -49,7 +50,7 @@ class Roles:
             self._at["started"] = [self._index(parser.columns.index(known.started))]
         whole = list(zip(*first_rows(parser, head), strict=True))
         self.selection = Selection(mapping, parser.columns, whole, self._index)
-        self.doubt = counting_doubt(mapping, parser.columns, whole)
+        self.doubt = counting_doubt(mapping, parser.columns, whole) or timer_doubt(mapping, parser.columns, whole)
         self._first: Cells = self.selection.sample([whole[at] if whole else [] for at in self.indices])
         self._read_by(mapping)
 
