@@ -50,7 +50,7 @@ PLAIN_FIELDS: dict[str, tuple[str, Range, float]] = {
     "health.fall": ("health_checks.unhealthy_threshold", counts(1, 1000), 1),
     "health.down_interval_ms": ("health_checks.unhealthy_interval", _POSITIVE_TIMES, 1),
     "health.fast_interval_ms": ("health_checks.unhealthy_edge_interval", _POSITIVE_TIMES, 1),
-    "outliers.consecutive": ("outlier_detection.consecutive_5xx", counts(1), 1),
+    "outliers.consecutive": ("outlier_detection.consecutive_5xx", counts(), 1),
     "outliers.interval_ms": ("outlier_detection.interval", _POSITIVE_TIMES, 1),
     "outliers.base_ejection_ms": ("outlier_detection.base_ejection_time", _POSITIVE_TIMES, 1),
     "outliers.max_ejection_ms": ("outlier_detection.max_ejection_time", _POSITIVE_TIMES, 1),
@@ -74,6 +74,11 @@ PLAIN_FIELDS: dict[str, tuple[str, Range, float]] = {
 """The options that correspond to one field each: its path, its range, and the field's value for an option of 1."""
 
 
+def plain_fields(is_tcp: bool) -> dict[str, tuple[str, Range, float]]:
+    """PLAIN_FIELDS for a route or a TCP proxy. The latter refuses connections beyond `max_connections` and ignores `max_requests`."""
+    return PLAIN_FIELDS | ({"breakers.max_requests": (f"{THRESHOLDS}.max_connections", counts(0, 10**9), 1)} if is_tcp else {})
+
+
 def derive(directives: Sequence[Directive], clients: int) -> Derived:
     """The options, the servers and the report."""
     reader = Reader(directives, vocabulary.key, clients)
@@ -86,7 +91,7 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
         reader.note(entry, reason, " ".join(entry.words[:2]))
         reader.skip(entry)
     _defaults(reader)
-    for option, (path, bounds, scale) in PLAIN_FIELDS.items():
+    for option, (path, bounds, scale) in plain_fields(bool(reader.all("tcp_proxy"))).items():
         if (value := reader.setting(path, bounds, option)) is not None:
             is_off = not value and bounds is _TIMES
             reader.set({option: None if is_off else bool(value) if bounds is _SWITCH else value / scale if scale > 1 else value})
@@ -124,8 +129,9 @@ def _defaults(reader: Reader) -> None:
         reader.assume("healthy_panic_threshold: 50")
     if not is_tcp and not reader.all("timeout"):
         reader.assume("timeout: 15s")
-    if not reader.all(f"{THRESHOLDS}.max_requests"):
-        reader.assume(f"max_requests: {DEFAULT_LIMIT}")
+    limit = "max_connections" if is_tcp else "max_requests"
+    if not reader.all(f"{THRESHOLDS}.{limit}"):
+        reader.assume(f"{limit}: {DEFAULT_LIMIT}")
 
 
 def _strategy(reader: Reader) -> None:
@@ -196,16 +202,17 @@ def _health(reader: Reader) -> None:
 
 
 def _outliers(reader: Reader) -> None:
-    """The simulator counts all errors alike, and each of them is a gateway failure."""
+    """The simulator counts all errors alike, and each of them is a gateway failure. A threshold of 0 is never reached."""
     if not _present(reader, "outlier_detection", "outliers.on"):
         return
     options, thresholds = reader.derived.options, [MAX_COUNT]
     if _is_enforced(reader, "consecutive_5xx", 100, "outliers.consecutive"):
         thresholds.append(int(str(options.get("outliers.consecutive", 5))))
     if _is_enforced(reader, "consecutive_gateway_failure", 0, "outliers.consecutive"):
-        thresholds.append(int(reader.setting("outlier_detection.consecutive_gateway_failure", counts(1), "outliers.consecutive") or 5))
+        written = reader.setting("outlier_detection.consecutive_gateway_failure", counts(), "outliers.consecutive")
+        thresholds.append(int(either(written, 5)))
     base = float(str(options.get("outliers.base_ejection_ms", 30_000)))
-    reader.set({"outliers.on": True, "outliers.consecutive": min(thresholds),
+    reader.set({"outliers.on": True, "outliers.consecutive": min(filter(None, thresholds)),
                 "outliers.success_rate": _is_enforced(reader, "success_rate", 100, "outliers.success_rate"),
                 "outliers.max_ejection_ms": options.get("outliers.max_ejection_ms", max(base, 300_000))})
 
@@ -242,6 +249,10 @@ def _retries(reader: Reader) -> None:
 
 def _connections(reader: Reader) -> None:
     """With HTTP/1.1, a request needs a connection of its own, and waits for one if all are in use."""
+    if reader.all("tcp_proxy"):
+        for directive in (*reader.all(f"{THRESHOLDS}.max_requests"), *reader.all(f"{THRESHOLDS}.max_pending_requests")):
+            reader.note(directive, "no_effect")
+        return
     if reader.all("http2"):
         for path in (f"{THRESHOLDS}.max_connections", f"{THRESHOLDS}.max_pending_requests",
                      "circuit_breakers.per_host_thresholds.max_connections"):
@@ -251,9 +262,10 @@ def _connections(reader: Reader) -> None:
     most = either(reader.setting(f"{THRESHOLDS}.max_connections", counts(1), "queue.max_in_flight", "nearest"), DEFAULT_LIMIT)
     per_host = reader.setting("circuit_breakers.per_host_thresholds.max_connections", counts(1), "balancers.kind.connections")
     pending = either(reader.setting(f"{THRESHOLDS}.max_pending_requests", counts(0, 10**9), "queue.limit", "nearest"), DEFAULT_LIMIT)
+    is_written = any(reader.all(f"{THRESHOLDS}.{name}") for name in ("max_connections", "max_pending_requests", "max_requests"))
     if per_host:
         reader.set({"balancers.kind": {"name": "layer_7", "request_ms": 0, "connections": per_host, "pending": pending}})
-    elif most < float(str(reader.derived.options["breakers.max_requests"])):
+    elif is_written and most <= float(str(reader.derived.options["breakers.max_requests"])):  # pending requests do not count there
         reader.set({"queue.on": True, "queue.max_in_flight": most, "queue.limit": pending})
 
 

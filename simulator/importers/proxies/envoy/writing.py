@@ -12,7 +12,7 @@ from pydantic import JsonValue
 from simulator.engine.words import N_
 from simulator.importers.proxies.derivation import Json, Server, assignments
 from simulator.importers.proxies.envoy import vocabulary
-from simulator.importers.proxies.envoy.options import PLAIN_FIELDS, THRESHOLDS
+from simulator.importers.proxies.envoy.options import THRESHOLDS, plain_fields
 from simulator.importers.proxies.plan import Edit, Goal, Plan, Step, with_assignments
 from simulator.importers.proxies.redaction import ADDRESS, OMITTED, example_address
 from simulator.importers.proxies.selection import Original, Words
@@ -42,7 +42,7 @@ def write(plan: Plan, goal: Goal) -> bool:
     _plain_fields(plan, goal)
     _checks(plan, goal)
     _retries(plan, goal)
-    if goal.wanted.queue != goal.today.queue and goal.wanted.queue.max_in_flight:
+    if goal.wanted.queue != goal.today.queue and goal.wanted.queue.max_in_flight and not plan.find("tcp_proxy"):
         plan.set("pool", f"{THRESHOLDS}.max_connections", goal.wanted.queue.max_in_flight)
         plan.set("pool", f"{THRESHOLDS}.max_pending_requests", 10**9 if goal.wanted.queue.limit is None else goal.wanted.queue.limit)
     return has_strategy
@@ -178,7 +178,7 @@ def _scope(plan: Plan, path: str) -> Scope:
 
 
 def _plain_fields(plan: Plan, goal: Goal) -> None:
-    for option, (path, _, scale) in PLAIN_FIELDS.items():
+    for option, (path, _, scale) in plain_fields(bool(plan.find("tcp_proxy"))).items():
         group, value = option.partition(".")[0], _option(goal.wanted, option)
         is_off = group in _GROUPS and not _option(goal.wanted, f"{group}.on")
         is_required = (group == "health" and not goal.today.health.on and value is not None) or _is_required(goal, option)

@@ -65,11 +65,12 @@ class Configuration:
         return selection
 
     def _frontends(self, backend: Section) -> list[Section]:
-        """The sections that accept requests for `backend`."""
+        """The sections that accept requests for `backend`. If none names it, those that compute a backend's name, as from a map."""
         if backend.kind == "listen":
             return [backend]
-        naming = {id(section) for section in self._sections for line in section.lines
-                  if line.words[0].lower() in ("use_backend", "default_backend") and line.words[1:2] == [backend.name]}
+        targets = [(id(section), line.words[1]) for section in self._sections for line in section.lines
+                   if line.words[0].lower() in ("use_backend", "default_backend") and len(line.words) > 1]
+        naming = {owner for owner, name in targets if name == backend.name} or {owner for owner, name in targets if "%[" in name}
         return [section for section in self._sections if section.kind in ("frontend", "listen")
                 and (id(section) in naming or id(section.defaults) in naming)]
 
@@ -94,6 +95,8 @@ def _add_lines(selection: Selection, scope: Scope, section: Section, keys: Colle
     for line in section.lines:
         words = vocabulary.normalized(line.words)
         key = vocabulary.key(words)
+        if key == "server" and section.kind == "defaults":
+            raise syntax_error("", line.number, N_("a server must be in a backend or listen section."))
         if key in keys:
             seen[key] += 1
             safe = [key, NAME] if key.endswith("_backend") and words[1:] == [selection.name] else vocabulary.redacted(words)

@@ -28,6 +28,7 @@ from simulator.scenarios.proxy_origin import Directive
 from simulator.systems.load_balancer.config.presets import NEVER_MS
 
 ASSUMED_WORKERS = 4
+WORKER_CONNECTIONS = 512
 MAX_FAILS, FAIL_TIMEOUT_MS = 1, 10_000
 MEANINGS = {"error": ("refused", "crashed"), "timeout": ("timeout",), "http_503": ("rejected",), "on": ("refused",)}
 
@@ -66,6 +67,9 @@ def derive(directives: Sequence[Directive], clients: int) -> Derived:
     _connection_limit(reader, balancers)
     _queue(reader)
     _health(reader)
+    for key in ("*_cache", "mirror"):
+        if (switch := reader.last(key)) and switch.words[-1] == "off":
+            reader.note(switch, "off")
     return reader.finish(lambda key: vocabulary.IGNORED.get(key, "unknown"))
 
 
@@ -165,9 +169,17 @@ def _workers(reader: Reader) -> int:
     if processes and workers is None:
         for directive in reader.all("worker_connections"):
             reader.note(directive, "minor")
-    elif connections := reader.setting("worker_connections", counts(2, 10**7), "breakers.max_requests", "connections"):
+    elif connections := _worker_connections(reader):
         reader.set({"breakers.max_requests": int(connections // 2 * (workers or 1) // count)})  # one to the client, one to the server
     return count
+
+
+def _worker_connections(reader: Reader) -> float | None:
+    """None for a file without the `events` block, since the value is then unknown."""
+    if reader.all("events") and not reader.all("worker_connections"):
+        reader.assume(f"worker_connections {WORKER_CONNECTIONS}")
+        return WORKER_CONNECTIONS
+    return reader.setting("worker_connections", counts(2, 10**7), "breakers.max_requests", "connections")
 
 
 def _retries(reader: Reader) -> None:

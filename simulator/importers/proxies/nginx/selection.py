@@ -50,6 +50,7 @@ class Configuration:
         self._relevant: dict[int, list[Node]] = {}
         for node, blocks in self._nodes:
             self._index(node, blocks)
+        self._by_lower_case = {name.lower(): name for name in self._upstreams}
         routes = [route for route in self._nodes if route.node.name in _PASSES and len(route.node.raw) > 1]
         if len(routes) > MAX_ROUTES:
             sentence = N_("The configuration has more than {most:,} proxy_pass directives. Use the file of one site.")
@@ -73,10 +74,10 @@ class Configuration:
         name = choose(self.names(), wanted, self._upstreams)
         selection = Selection(name, findings=list(self._includes.findings.values()))
         routes, upstream = self._routes.get(name, []), self._upstreams.get(name)
-        route = next((route for route in routes if route.blocks and route.blocks[-1].raw[1:] == ["/"]), routes[0] if routes else None)
+        route = self._main_route(routes)
         self._add_process(selection)
         context = route or self._upstreams[name]
-        if stream := next((block for block in context.blocks if block.name == "stream"), None):
+        if stream := _stream_block(context):
             _add(selection, "inherited", stream, ["stream"])
         self._add_route(selection, context, route.node.name.removesuffix("_pass") if route else "proxy")
         if upstream:
@@ -89,6 +90,15 @@ class Configuration:
             if other != name:
                 selection.findings.append(finding(f"{node.name} {OMITTED}", "other_upstream", node.label, node.line))
         return selection
+
+    def _main_route(self, routes: list[Route]) -> Route | None:
+        """The route in `location /`, or in the named location that its `try_files` ends with, or else the first."""
+        fallbacks = {node.raw[-1] for node, blocks in self._nodes
+                     if node.name == "try_files" and blocks and (blocks[-1].name == "server" or _is_root(blocks[-1]))}
+        located = [route for route in routes if route.blocks]
+        roots = [route for route in located if _is_root(route.blocks[-1])]
+        named = [route for route in located if route.blocks[-1].raw[-1].startswith("@") and route.blocks[-1].raw[-1] in fallbacks]
+        return next(iter(roots or named or routes), None)
 
     def _index(self, node: Node, blocks: tuple[Node, ...]) -> None:
         arguments = node.arguments if node.name in ("upstream", "set", "map", "split_clients") else []
@@ -114,8 +124,9 @@ class Configuration:
             targets = list(islice((filled for target in targets for filled in self._filled(target)), _MAX_VALUES))
         names = []
         for target in filter(None, map(_authority, targets)):
-            candidates = [f"{target}@stream"] * _in_stream(route.blocks) + [target, target.lower(), target.rpartition(":")[0]]
-            names.append(next((name for name in candidates if name in self._upstreams), target))
+            candidates = [f"{target}@stream"] * _in_stream(route.blocks) + [target, target.rpartition(":")[0]]
+            known = (name if name in self._upstreams else self._by_lower_case.get(name.lower()) for name in candidates)
+            names.append(next(filter(None, known), target))
         return list(dict.fromkeys(names)) or [route.node.arguments[0]]
 
     def _filled(self, target: str) -> list[str]:
@@ -151,7 +162,7 @@ class Configuration:
             _add(selection, "inherited", server, ["server_block"])
             self._add_listen(selection, server)
         if own:
-            _add(selection, "route", own, ["location", "/" if own.raw[1:] == ["/"] else OMITTED] if own is not server else ["server_block"])
+            _add(selection, "route", own, ["location", "/" if _is_root(own) else OMITTED] if own is not server else ["server_block"])
         innermost = {node.name: (node, block) for node, block in settings}
         for node, block in settings:
             winner, level = innermost[node.name]
@@ -216,6 +227,18 @@ def _in_stream(blocks: tuple[Node, ...]) -> bool:
     return bool(blocks) and blocks[0].name == "stream"
 
 
+def _stream_block(route: Route) -> Node | None:
+    """The `stream` block. In a file that is included there, it is the server: only a stream server has a `proxy_pass` of its own."""
+    if _in_stream(route.blocks):
+        return route.blocks[0]
+    is_snippet = [block.name for block in route.blocks] == ["server"] and route.node.name == "proxy_pass"
+    return route.blocks[0] if is_snippet and "://" not in route.node.raw[1] else None
+
+
+def _is_root(block: Node) -> bool:
+    return len(block.raw) <= 3 and block.arguments in (["/"], ["^~", "/"])
+
+
 def _socket(listen: Node) -> str:
     return re.sub(r"^(?:\*|0\.0\.0\.0):", "", "".join(listen.arguments[:1]))
 
@@ -255,7 +278,7 @@ def _add_direct(selection: Selection, node: Node) -> None:
 
 
 def _add_address(selection: Selection, node: Node, address: str, default_port: int) -> None:
-    is_complete = address.startswith("unix:") or re.search(r":[0-9$][^\]]*$", address)
+    is_complete = address.startswith("unix:") or re.search(r":[0-9$]", address.rpartition("]")[2])
     selection.add_server(address, address if is_complete else f"{address}:{default_port}")
     try:
         ipaddress.ip_address(selection.logged_as[-1].rpartition(":")[0].strip("[]"))
