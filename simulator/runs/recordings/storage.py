@@ -16,6 +16,7 @@ from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import same_owner, usable_by_owner
 from simulator.runs.owners.quota import needs_quota
+from simulator.runs.recordings.exported_fit import imported_fit
 from simulator.runs.recordings.fits import fits_of, row_with
 from simulator.runs.recordings.proxy_config import LogSetup, report_for
 from simulator.runs.shelf import save_scenario
@@ -95,7 +96,7 @@ def keep(read: logs.Recording, who: Who, visibility: str = Visibility.PRIVATE, r
 def recording_from(raw: dict, field: str) -> logs.Recording:
     """A Recording out of JSON: {"name", "arrival_ns": [...]}, and where they are known "demand_ns", "asked", "endpoint", "hashed": a list each, "endpoints": names.
 
-    Mistake below `field`.
+    "fitted" is its fit, if it has one. Mistake below `field`.
     """
     if not isinstance(raw, dict) or not isinstance(raw.get("name", ""), str):
         raise Mistake(field, Phrase(N_("{field} must be an object with the keys name, arrival_ns and demand_ns."), field=field))
@@ -113,7 +114,8 @@ def recording_from(raw: dict, field: str) -> logs.Recording:
     if not known or len(endpoints) > ENDPOINTS_AT_MOST or ("endpoint" in more and more["endpoint"].max() >= len(endpoints)):
         sentence = N_("{field} must list every endpoint that the requests use (at most {most:,}).")
         raise Mistake(f"{field}.endpoints", Phrase(sentence, field=f"{field}.endpoints", most=ENDPOINTS_AT_MOST))
-    return logs.Recording(raw.get("name", "")[:200], arrivals, **{"demand_ns": None} | more, endpoints=endpoints)
+    fitted = imported_fit(raw.get("fitted"), f"{field}.fitted")
+    return logs.Recording(raw.get("name", "")[:200], arrivals, **{"demand_ns": None} | more, endpoints=endpoints, fitted=fitted)
 
 
 def described(row: Recording) -> dict:

@@ -18,6 +18,7 @@ from simulator.runs.custom_systems.folder import MAX_VERSION_LENGTH, engine_of
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.owners.quota import needs_quota
+from simulator.runs.recordings.exported_fit import exported_fit
 from simulator.runs.recordings.storage import inputs_of, keep, recording_from
 from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.presentation import operations, segment_payload
@@ -57,7 +58,7 @@ def document_parts(run: Run, who: Who | None = None) -> dict:
     """`export_document` with the columns of its recordings as arrays, and its series as an iterator."""
     run = redacted_run(run, who) if who else run
     document = parse(run.document)
-    inputs = inputs_of(document)
+    inputs = inputs_of(document, run)
     names = _names_of(run, list(inputs), who)
     if any(key not in names and _reveals_addresses(recording) for key, recording in inputs.items()):
         raise Mistake("run", N_("This run cannot be exported: its recording is private and contains hashes of client addresses."), status=409)
@@ -220,6 +221,6 @@ def _arrays(recording, document) -> dict:
     """The requests of a Recording, for whoever may see the Run: of its endpoints, only the names that the document tells are readable."""
     demand, more = recording.demand_ns, {name: getattr(recording, name) for name in ("asked", "endpoint", "hashed")}
     told = {one.get("endpoint") for one in document.config.get("classes", ())}
-    return {"name": recording.name, "arrival_ns": recording.arrival_ns, "demand_ns": demand,
+    return {"name": recording.name, "arrival_ns": recording.arrival_ns, "demand_ns": demand, **exported_fit(recording),
             **{name: column for name, column in more.items() if column is not None},
             **({"endpoints": [name if name in told else sealed(name) for name in recording.endpoints]} if recording.endpoints else {})}
