@@ -13,7 +13,7 @@ accounts and the secret key, and `files.tar.xz`, with the layout of the large ar
     segments.json       {run id: SHA-256 of its segments in version 1, uncompressed} (small copies only)
     home.playback       the beginning of the playback of the home page (small copies only)
 
-Add NAME to RELEASES in release.py afterwards. The key, passwords and tokens in a copy open nothing but that copy.
+Afterwards run signatures.py and add NAME to RELEASES in release.py. The key, passwords and tokens in a copy open nothing but that copy.
 """
 
 import io

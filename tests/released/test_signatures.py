@@ -1,0 +1,33 @@
+"""Functions, classes and constants of a release can still be used in the same way."""
+
+import inspect
+
+import pytest
+
+from tests.released.release import HERE, RELEASES
+from tests.released.signatures import changed_call, incompatibility, recorded
+
+pytestmark = pytest.mark.proof
+
+REMOVED = {"simulator.scenarios.recordings.roles:Roles.requests_only"}
+"""Known exceptions. `Roles.selection.requests` has replaced this step of the log reader."""
+
+
+@pytest.mark.parametrize("name", RELEASES)
+def test_released_calls_still_work(name):
+    signatures = {path: parameters for path, parameters in recorded(HERE / name).items() if path not in REMOVED}
+    assert len(signatures) > 500
+    assert {path: reason for path, parameters in signatures.items() if (reason := incompatibility(path, parameters))} == {}
+
+
+@pytest.mark.parametrize(("now", "is_compatible"), [
+    (lambda read, replay=False, *, name="": None, True), (lambda read=None, replay=False, refit=False, **more: None, True),
+    (lambda read, refit=False, *, name="": None, False), (lambda read, refit=False, replay=False, *, name="": None, False),
+    (lambda read, replay, *, name="": None, False), (lambda read, replay=False: None, False),
+    (lambda read, replay=False, *, name="", who: None, False), (lambda read, *, replay=False, name="": None, False)])
+def test_incompatible_signatures_are_found(now, is_compatible):
+    assert (changed_call(["read", "replay=", "*", "name="], inspect.signature(now)) is None) == is_compatible
+
+
+def test_missing_names_are_found():
+    assert incompatibility("simulator.runs.recordings.storage:no_such_name", None) and incompatibility("simulator.no_such_module:a", None)
