@@ -9,13 +9,10 @@ from tests.released.signatures import changed_call, incompatibility, recorded
 
 pytestmark = pytest.mark.proof
 
-REMOVED = {"simulator.scenarios.recordings.roles:Roles.requests_only"}
-"""Known exceptions. `Roles.selection.requests` has replaced this step of the log reader."""
-
 
 @pytest.mark.parametrize("name", RELEASES)
 def test_released_calls_still_work(name):
-    signatures = {path: parameters for path, parameters in recorded(HERE / name).items() if path not in REMOVED}
+    signatures = recorded(HERE / name)
     assert len(signatures) > 500
     assert {path: reason for path, parameters in signatures.items() if (reason := incompatibility(path, parameters))} == {}
 
