@@ -4,12 +4,13 @@ from typing import BinaryIO
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.importers.logs.configured import configured_mapping
 from simulator.importers.logs.functions import functions_scenario, is_function_log
 from simulator.importers.logs.hashes import source_role
 from simulator.importers.logs.lines import Limits
 from simulator.importers.logs.mapping import Mapping, parse_mapping
 from simulator.importers.logs.preview import Preview, columns_of, figures, first_rows
-from simulator.importers.logs.proposal import agreed
+from simulator.importers.logs.proposal import agreed  # noqa: F401  a released name
 from simulator.importers.logs.provenance import OF_LINES, formats, provenance
 from simulator.importers.logs.reading import Source, head_rows, read_source
 from simulator.scenarios.recordings.current import MAX_WORKERS, CurrentSetup
@@ -30,7 +31,7 @@ def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None
     """
     limits = limits or Limits()
     source = Source(file, limits)
-    mapping = _with_hash(agreed(mapping, source.head), current)
+    mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
     names, rows = head_rows(mapping, source.head)
     recording = read_source(source, _name(filename), mapping, limits, today(servers), _checked(current))
     return Preview(mapping, columns_of(names, rows), first_rows(rows), recording)
@@ -41,7 +42,7 @@ def read(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, l
     """The Recording in `file`, called `filename`; servers as for `preview`. Mistake says what is wrong; status 413 where it is too large."""
     limits = limits or Limits()
     source = Source(file, limits)
-    mapping = _with_hash(agreed(mapping, source.head), current)
+    mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
     return read_source(source, _name(filename), mapping, limits, today(servers), _checked(current))
 
 

@@ -19,6 +19,7 @@ class CurrentSetup:
     weights: the weight of each server, in the order of `addresses`.
     addresses: the configured servers as a log names them. They are never stored.
     hash: the value for Mapping.hash, applied if the log has the column that it needs.
+    log_formats: the configuration's format strings, one of which may describe the log.
     """
 
     servers: int | None = None
@@ -27,6 +28,7 @@ class CurrentSetup:
     weights: tuple[float, ...] = ()
     addresses: tuple[str, ...] = ()
     hash: str | None = None
+    log_formats: tuple[str, ...] = ()
 
     def foreign(self, logged: Sequence[str]) -> int:
         """How many of the logged servers are not configured. 0 if that is unknown, as for host names that a log shows resolved."""

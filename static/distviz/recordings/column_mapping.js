@@ -79,7 +79,7 @@ function Form({ mapping, change, wrongAt, titles, ask }) {
       <textarea class="input mono" id="mapping-pattern" rows="4" spellcheck=${false} value=${pattern} aria-invalid=${wrongAt("pattern") ? "true" : undefined} aria-describedby="mapping-pattern-help"
         onInput=${(event) => setDraft(event.target.value)}></textarea>
       ${wrongAt("pattern") && html`<p class="field-error" role="alert">${wrongAt("pattern")}</p>`}
-      <p class="field-help" id="mapping-pattern-help">${t("NGINX's log_format, Apache's LogFormat or Envoy's format string, copied from your configuration.")}</p>
+      <p class="field-help" id="mapping-pattern-help">${t("NGINX's log_format, HAProxy's log-format, Apache's LogFormat or Envoy's format string, copied from your configuration.")}</p>
       ${draft !== null && draft !== (mapping.pattern ?? "") && html`<button type="button" class="button small" onClick=${() => { ask({ pattern: draft }); setDraft(null); }}>${t("Apply this format")}</button>`}</div>`}`;
 }
 

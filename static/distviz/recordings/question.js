@@ -27,7 +27,7 @@ function CustomPattern({ answer }) {
     event.preventDefault();
     answer({ pattern });
   };
-  return html`<form class="field" onSubmit=${submit}><label for="question-pattern">${t("If this is a log, paste its format: NGINX's log_format, Apache's LogFormat or Envoy's format string.")}</label>
+  return html`<form class="field" onSubmit=${submit}><label for="question-pattern">${t("If this is a log, paste its format: NGINX's log_format, HAProxy's log-format, Apache's LogFormat or Envoy's format string.")}</label>
     <textarea class="input mono" id="question-pattern" rows="3" spellcheck=${false} value=${pattern} onInput=${(event) => setPattern(event.target.value)}></textarea>
     <p><button type="submit" class="button" disabled=${!pattern.trim()}>${t("Apply this format")}</button></p></form>`;
 }

@@ -42,6 +42,8 @@ class Configuration:
         backend = self._backends[choose(self.names(), wanted)]
         selection = Selection(backend.name)
         frontends = self._frontends(backend)
+        selection.log_formats = [" ".join(line.raw) for section in (*frontends, *self._sections) for line in section.lines
+                                 if line.words[0] == "log-format"]
         globals_ = [section for section in self._sections if section.kind == "global"]
         for section in globals_:
             _add_lines(selection, "process", section, vocabulary.GLOBAL)

@@ -73,6 +73,8 @@ class Configuration:
         """The directives of one upstream and of the location that passes to it: `location /` if there is one, else the first."""
         name = choose(self.names(), wanted, self._upstreams)
         selection = Selection(name, findings=list(self._includes.findings.values()))
+        selection.log_formats = ["".join(word for word in node.arguments[1:] if not word.startswith("escape="))
+                                 for node, _ in self._nodes if node.name == "log_format"]
         routes, upstream = self._routes.get(name, []), self._upstreams.get(name)
         route = self._main_route(routes)
         self._add_process(selection)

@@ -22,7 +22,7 @@ ANSWERS = {
     "upstream": "Add --upstream NAME.",
     "mapping.time_unit": """Add --mapping '{"time_unit": "dmy"}' if the day comes first, or "mdy" if the month does.""",
     "mapping.duration_factor": """Add --mapping '{"duration_factor": 0.001}' for milliseconds, or 1 for seconds (1e-6: microseconds, 1e-9: nanoseconds).""",
-    "mapping.pattern": """If it is a log, specify its line format: --mapping '{"pattern": "..."}', with log_format, LogFormat or """
+    "mapping.pattern": """If it is a log, specify its line format: --mapping '{"pattern": "..."}', with log_format, log-format, LogFormat or """
                        "Envoy's format string.",
 }
 """What a file leaves open, and how to say it here."""
