@@ -52,7 +52,8 @@ def cutter(mapping: Mapping, head: list[str]) -> Cutter:
     if mapping.format == "combined":
         return Combined(head)
     if mapping.format in ("nginx", "apache", "pattern"):
-        raise Mistake("mapping.pattern", N_("mapping.pattern is missing: paste log_format, log-format, LogFormat or Envoy's format string."))
+        raise Mistake("mapping.pattern",
+                      N_("mapping.pattern is missing: paste log_format, log-format, LogFormat or Envoy's format string."))
     if mapping.format in ("jsonl", "nginx_json") or (known and known.kind == "objects"):
         return objects(head) if known else with_message(objects(head), head)
     if known and known.kind == "records":

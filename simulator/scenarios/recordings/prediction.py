@@ -152,7 +152,8 @@ def predict(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: i
         figures[figure] = _latency(figure, median(outcome.latencies[figure] for outcome in central), runs, fitted)
     doubts = [*_doubts_about_fit(fitted, recording), *_doubts_about_scenario(document, fitted, recording),
               *_doubts_about_result(figures, runs, fitted, whole)]
-    return Prediction(figures, not doubts, (*doubts, *[Phrase(fit_notes.CLOCK_FIELD)] * (bool(doubts) and fitted.coarse)), _logged(recording))
+    notes = (*doubts, *[Phrase(fit_notes.CLOCK_FIELD)] * (bool(doubts) and fitted.coarse))
+    return Prediction(figures, not doubts, notes, _logged(recording))
 
 
 def _logged(recording: Recording) -> dict[str, float] | None:
