@@ -1,39 +1,146 @@
-"""The row conditions of a Mapping: "column=text" or "column!=text", where * in the text stands for any characters."""
+"""The row conditions of a Mapping: "column=text" or "column!=text". In the text, * is a wildcard and | separates alternatives."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
 from functools import lru_cache
 
 from simulator.engine.words import N_
 from simulator.importers.logs.layout import column_indices
+from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.vocabulary import normalized
 from simulator.scenarios.mistake import Mistake, Phrase
 
+MAX_ALTERNATIVES = 1000
+MAX_SCANNED = 20
+"""The number of alternatives with a * before their end, which cannot be looked up in a set."""
 
-def parse_condition(condition: str, columns: list[str]) -> tuple[int, Callable[[str], bool]]:
-    """The index of the condition's column, and a test for its cells."""
-    for operator in re.finditer(r"!?=", condition):
-        if indices := column_indices(condition[:operator.start()].strip(), columns):
-            return indices[0], _test(condition[operator.end():].strip().split("*"), operator[0] == "=")
-    sentence = N_('Each entry of mapping.only must be "column=text" or "column!=text", with one of the file\'s columns: {known}.')
-    raise Mistake("mapping.only", Phrase(sentence, known=", ".join(columns)[:1000]))
+ROLES = ("path", "server", "backend", "status", "method", "client", "query", "key", "retries", "queued", "time", "duration", "upstream",
+         "demand")
+"""Fields of a Mapping that a condition may use in place of their column's name."""
+
+Values = Callable[[str], list[str]]
+"""The values in a cell, apart from its whole text."""
+
+_ATTEMPTS = re.compile(r",\s*| : ")  # NGINX: a comma between attempts, a colon after an internal redirect
+_SCHEME = re.compile(r"^[a-z0-9]+://")
+_MAX_CELL = 4000
 
 
-def _test(parts: list[str], wanted: bool) -> Callable[[str], bool]:
+@dataclass(frozen=True)
+class Condition:
+    """A parsed condition. `name` is the column or role as written, `column` its index, and `test` whether a cell passes."""
+
+    text: str
+    name: str
+    column: int
+    test: Callable[[str], bool]
+    values: Values
+
+    def example(self, cell: str) -> str:
+        """The value in `cell` that a user would compare with."""
+        return next(iter(self.values(cell.strip())), cell.strip())
+
+
+def parse_condition(condition: str, columns: list[str], mapping: Mapping) -> Condition:
+    """Parse `condition` for a file with `columns`. A column's own name takes precedence over a role."""
+    roles = _role_columns(mapping, columns)
+    for operator in re.finditer(r"!?=", condition[:500]):
+        name = condition[:operator.start()].strip()
+        column = next(iter(column_indices(name, columns)), roles.get(name.lower()))
+        if column is not None:
+            values = _values_of(name, column, roles)
+            return Condition(condition, name, column, _test(condition[operator.end():].strip(), operator[0] == "=", values), values)
+    sentence = N_('Row conditions (mapping.only): "{condition}" must be column=text or column!=text, with one of the file\'s columns: '
+                  "{known}.")
+    raise Mistake("mapping.only", Phrase(sentence, condition=condition[:80], known=", ".join(dict.fromkeys([*roles, *columns]))[:1000]))
+
+
+def any_of(column: str, texts: Iterable[str]) -> str:
+    """The condition that `column` matches one of `texts`, which may have wildcards."""
+    return f"{column}=" + "|".join(text.replace("|", r"\|") for text in texts)
+
+
+def is_backend_and_server(text: str) -> bool:
+    """Whether `text` has the form of HAProxy's backend/server."""
+    return "/" in text and ":" not in text
+
+
+def _role_columns(mapping: Mapping, columns: list[str]) -> dict[str, int]:
+    names = {role: getattr(mapping, role) for role in ROLES} | {"backend": mapping.backend or mapping.server}
+    return {role: indices[0] for role, name in names.items() if name and (indices := column_indices(name, columns))}
+
+
+def _values_of(name: str, column: int, roles: dict[str, int]) -> Values:
+    if column == roles.get("path"):
+        return _paths
+    if normalized(name) == "server":
+        return _servers
+    return _backends if column == roles.get("server") or normalized(name) == "upstreamaddr" else lambda _cell: []
+
+
+def _paths(cell: str) -> list[str]:
+    """The path in a request line or URL, without and with its query."""
+    words = cell.split(" ", 2)
+    target = words[1] if len(words) > 1 and words[0].isalpha() else cell
+    if _SCHEME.match(target):
+        target = "/" + _SCHEME.sub("", target).partition("/")[2]
+    return [target.partition("?")[0], target]
+
+
+def _servers(cell: str) -> list[str]:
+    return [cell.partition("/")[2]] if is_backend_and_server(cell) else _addresses(cell)
+
+
+def _backends(cell: str) -> list[str]:
+    return [cell.partition("/")[0]] if is_backend_and_server(cell) else _addresses(cell)
+
+
+def _addresses(cell: str) -> list[str]:
+    """The address of each attempt, with and without its port."""
+    addresses = [_SCHEME.sub("", address.strip(" \"'")).removesuffix("/") for address in _ATTEMPTS.split(cell[:_MAX_CELL])]
+    return addresses + [host for host, _, port in (address.rpartition(":") for address in addresses) if host and port.isdigit()]
+
+
+def _alternatives(text: str) -> list[str]:
+    """The patterns in `text`. Istio's cluster names contain |, so the whole text is one too, and the only one in "outbound|*"."""
+    whole = text.replace(r"\|", "|")
+    parts = [part.strip().replace(r"\|", "|") for part in re.split(r"(?<!\\)\|", text)]
+    if len(parts) == 1 or not all(part.strip("*") for part in parts):
+        return [whole]
+    if len(parts) > MAX_ALTERNATIVES or sum("*" in part[:-1] for part in parts) > MAX_SCANNED:
+        sentence = N_("Row conditions (mapping.only): a condition may have {most:,} alternatives, {scanned} of them with a * before "
+                      "the end.")
+        raise Mistake("mapping.only", Phrase(sentence, most=MAX_ALTERNATIVES, scanned=MAX_SCANNED))
+    return [*parts, whole]
+
+
+def _test(text: str, wanted: bool, values: Values) -> Callable[[str], bool]:
+    patterns = _alternatives(text)
+    exact = {pattern for pattern in patterns if "*" not in pattern}
+    prefixes = {pattern[:-1] for pattern in patterns if pattern.endswith("*") and "*" not in pattern[:-1]}
+    lengths = {len(prefix) for prefix in prefixes}
+    scanned = [re.split(r"\*+", pattern) for pattern in patterns if "*" in pattern[:-1]]
+
+    def matches(value: str) -> bool:
+        return value in exact or any(value[:length] in prefixes for length in lengths) or any(_matches(parts, value) for parts in scanned)
+
     @lru_cache(maxsize=4096)
-    def test(text: str) -> bool:
-        return _matches(parts, text.strip()) == wanted
+    def test(cell: str) -> bool:
+        cell = cell.strip()
+        return (matches(cell) or any(map(matches, values(cell)))) == wanted
 
     return test
 
 
 def _matches(parts: list[str], text: str) -> bool:
-    """Whether `text` consists of `parts` with anything between them. Takes linear time."""
-    if len(parts) == 1:
-        return text == parts[0]
+    """Whether `text` consists of `parts`, at least two, with anything between them. Takes linear time."""
+    if not text.startswith(parts[0]):
+        return False
     at = len(parts[0])
-    for part in parts[1:-1]:
-        found = text.find(part, at)
+    for index in range(1, len(parts) - 1):
+        found = text.find(parts[index], at)
         if found < 0:
             return False
-        at = found + len(part)
-    return text.startswith(parts[0]) and text[at:].endswith(parts[-1])
+        at = found + len(parts[index])
+    return text[at:].endswith(parts[-1])

@@ -26,6 +26,7 @@ OPTIONAL = ("server", "retries", "queued", "client", "backend")
 """Columns of a known format that a custom pattern may leave out."""
 
 _MAX_PATTERN = 4000
+_MAX_CONDITION = 64_000  # 1,000 IPv6 addresses with ports
 _FIRST = {"format", "header", "delimiter", "time", "time_unit", "demand", "demand_factor"}
 
 
@@ -46,7 +47,7 @@ class Mapping(BaseModel):
     are spread over it.
 
     A proxy's log may also have server (the upstream server), retries, queued (the time in the proxy's queue), client (its address) and
-    backend (the group of servers). only: conditions such as "host=shop.*" or "path!=/health" that a row must meet.
+    backend (the group of servers). only: conditions such as "host=shop.*" or "path!=/health|/ping" that a row must meet.
     hash selects the hash function of NGINX or HAProxy that is applied to each request's path or client.
     """
 
@@ -80,7 +81,7 @@ class Mapping(BaseModel):
     queued: str | None = Field(default=None, title=N_("Time in the proxy's queue"), min_length=1, max_length=200)
     client: str | None = Field(default=None, title=N_("Client address"), min_length=1, max_length=200)
     backend: str | None = Field(default=None, title=N_("Backend"), min_length=1, max_length=200)
-    only: list[Annotated[str, Field(max_length=500)]] | None = Field(default=None, title=N_("Row conditions"), max_length=20)
+    only: list[Annotated[str, Field(max_length=_MAX_CONDITION)]] | None = Field(default=None, title=N_("Row conditions"), max_length=20)
     hash: Hash | None = Field(default=None, title=N_("Hash function of the proxy"))
 
     @model_serializer(mode="wrap")

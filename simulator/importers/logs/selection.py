@@ -36,8 +36,8 @@ class Selection:
         self._columns, self._extract = columns, extract
         known = KNOWN.get(mapping.format)
         self._marks = [(at, re.compile(fits)) for name, fits in (known.only if known else {}).items() for at in self._extracted(name)]
-        conditions = [parse_condition(condition, columns) for condition in mapping.only or ()]
-        self._conditions = [(extract(at), test) for at, test in conditions]
+        conditions = [parse_condition(condition, columns, mapping) for condition in mapping.only or ()]
+        self._conditions = [(extract(condition.column), condition.test) for condition in conditions]
         self._labels = self._extracted("label") if mapping.format == "jmeter_csv" else []
         self._threads = self._extracted("threadName") if self._labels else []
         needs = requirements(mapping, columns, head)
