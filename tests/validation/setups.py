@@ -64,6 +64,11 @@ class Setup:
     def config_name(self) -> str:
         return "nginx.conf" if self.proxy == "nginx" else "haproxy.cfg"
 
+    @property
+    def queues(self) -> bool:
+        """Whether requests can wait in HAProxy's queue."""
+        return any("maxconn" in line for line in (*self.directives, *(server.options for server in self.servers)))
+
     def config(self, port: int) -> str:
         """The configuration file. The proxy listens on `port`, its servers on the following ports."""
         return _nginx(self, port) if self.proxy == "nginx" else _haproxy(self, port)

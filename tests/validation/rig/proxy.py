@@ -2,6 +2,7 @@
 
 import math
 import random
+import re
 import socket
 import tempfile
 import time
@@ -10,7 +11,7 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from statistics import fmean, median
-from typing import TypedDict
+from typing import NotRequired, TypedDict
 
 from tests.validation.rig.backend import Backend
 from tests.validation.rig.loop import Loop, header, read_head
@@ -20,6 +21,9 @@ from tests.validation.setups import HOST, Request, Setup
 DRAIN_S = 65
 """How long after the last arrival a response may take: more than the proxies' timeouts."""
 ARGUMENTS = {"nginx": ["-p", "./", "-c", "nginx.conf", "-e", "error.log"], "haproxy": ["-db", "-f", "haproxy.cfg"]}
+HAPROXY_TIMERS = re.compile(rb" \d+/\d+/(\d+)/(\d+)/\d+ 200 ")
+"""Tc and Tr of a successful request."""
+RETRY_WAIT_MS = 1000
 
 
 class Figures(TypedDict):
@@ -31,6 +35,7 @@ class Figures(TypedDict):
     answered_by: list[int]
     client_late_p99_ms: float
     overhead_ms: float
+    held_ms: NotRequired[float]
 
 
 @dataclass(frozen=True)
@@ -92,7 +97,16 @@ def run(setup: Setup, port: int) -> tuple[Figures, bytes]:
             loop.run(lambda: client.finished == len(requests) or time.monotonic() > deadline)
             time.sleep(0.3)  # the proxy logs a request after it has responded
             check_alive(process, folder)
-        return _figures(client, len(backends)), (folder / "access.log").read_bytes()
+        written, figures = (folder / "access.log").read_bytes(), _figures(client, len(backends))
+        if setup.queues:
+            figures["held_ms"] = _held_ms(client, written)
+        return figures, written
+
+
+def _held_ms(client: Client, log: bytes) -> float:
+    """How much longer a request occupies one of HAProxy's connections than its server, on average. Waits before retries are left out."""
+    connected = fmean(int(connect) % RETRY_WAIT_MS + int(response) for connect, response in HAPROXY_TIMERS.findall(log))
+    return round(max(connected - fmean(response.latency_ms - response.overhead_ms for response in client.responses), 0.0), 1)
 
 
 def percentile(values: list[float], share: float) -> float:
