@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
+from simulator.runs.management.proxy_terms import resized
 from simulator.runs.management.simulation_inputs import Inputs, Options, read_inputs
 from simulator.runs.overrides import overridden
 from simulator.scenarios import play
@@ -19,8 +20,6 @@ from tests.validation.setups import Setup
 
 SEEDS = 15
 REPLAY_TOLERANCE = 0.10
-FEW_FAILURES = 5
-"""Counts of failures may always differ by this many: 10 % of a small count is less than one request."""
 PREDICTION_TOLERANCE = 0.15
 TRUST_TOLERANCE = 0.25
 
@@ -68,12 +67,8 @@ class Replay:
     answered_by: tuple[Figure, ...]
 
     @property
-    def failures_match(self) -> bool:
-        return self.failed.matches or abs(self.failed.simulated - self.failed.real) <= FEW_FAILURES
-
-    @property
     def matches(self) -> bool:
-        return self.p50.matches and self.p99.matches and self.failures_match
+        return self.p50.matches and self.p99.matches and self.failed.matches
 
 
 @dataclass(frozen=True)
@@ -105,9 +100,15 @@ class Forecast:
 
 def rig_overhead_ms(setup: Setup, measurements: Measurements) -> float:
     """The median time that a request spent outside its server. Where that includes HAProxy's queue, the median of all runs is used."""
-    queues = any("maxconn" in server.options for server in setup.servers)
-    sources = measurements.values() if queues else [_measurement(setup, measurements)]
-    return round(median(run["overhead_ms"] for measurement in sources for run in measurement.get("runs", ())), 0 if queues else 1)
+    sources = measurements.values() if setup.queues else [_measurement(setup, measurements)]
+    return round(median(run["overhead_ms"] for measurement in sources for run in measurement.get("runs", ())), 0 if setup.queues else 1)
+
+
+def _delays(setup: Setup, measurements: Measurements) -> dict[str, object]:
+    """The rig's overhead as delays. The part between HAProxy and its servers counts against `maxconn`, so it is kept apart."""
+    held = median(run.get("held_ms", 0.0) for run in _measurement(setup, measurements)["runs"])
+    round_trips = {"client_delay": rig_overhead_ms(setup, measurements) - held, "server_delay": held}
+    return {name: {"law": "constant", "delay_ms": round_trip / 2} for name, round_trip in round_trips.items() if round_trip > 0}
 
 
 def replay(setup: Setup, measurements: Measurements, seeds: int = SEEDS, pairs: Sequence[str] = ()) -> Replay:
@@ -130,7 +131,7 @@ def replay_inputs(setup: Setup, measurements: Measurements, pairs: Sequence[str]
     scenario = {
         "format": FORMAT, "system": "load_balancer", "duration_s": setup.seconds + DRAIN_S,
         "config": {"arrivals": {"law": "recorded", "recording": "0" * 16}, "service": {"law": "recorded"},
-                   "client_delay": {"law": "constant", "delay_ms": rig_overhead_ms(setup, measurements) / 2},
+                   **_delays(setup, measurements),
                    "servers": [{"count": 1, "speed": server.speed, "slots": server.workers} for server in setup.servers]},
         "actions": [{"at_ns": round(at_s * 1e9), "kind": kind, "target": f"server-{server}"} for at_s, kind, server in setup.faults]}
     with tempfile.TemporaryDirectory() as folder:
@@ -140,13 +141,13 @@ def replay_inputs(setup: Setup, measurements: Measurements, pairs: Sequence[str]
 
 
 def forecasts(family: Family, measurements: Measurements) -> Iterator[Forecast]:
-    """`simulate --proxy-config FILE --recording LOG --workers N` for today's setup, then with --set for each change."""
+    """`simulate --proxy-config FILE --recording LOG --workers N` for today's setup, then with each change."""
     with tempfile.TemporaryDirectory() as folder:
         today = read_inputs(Options(proxy_config=_config(folder, family.today, measurements), workers=family.today.servers[0].workers,
                                     recording=_file(folder, "access.log", store.access_log(family.today.name))))
     for setup in family.setups:
         runs = _measurement(setup, measurements)["runs"]
-        prediction = predict(overridden(today.document, _changes(family.today, setup, today.document, measurements)), today.recordings)
+        prediction = predict(_changed(family.today, setup, today.document, measurements), today.recordings)
         if prediction is None:
             raise AssertionError(f"{setup.name}: the simulator made no prediction from the log")
         result = prediction.document()
@@ -155,15 +156,13 @@ def forecasts(family: Family, measurements: Measurements) -> Iterator[Forecast]:
         yield Forecast(setup, setup is not family.today, p50, p99, result["trusted"])
 
 
-def _changes(today: Setup, wanted: Setup, document: ScenarioDocument, measurements: Measurements) -> list[str]:
-    """The --set options that turn today's scenario into the wanted setup. Servers are added and removed at the end."""
+def _changed(today: Setup, wanted: Setup, document: ScenarioDocument, measurements: Measurements) -> ScenarioDocument:
+    """Today's scenario with the --set or --servers that gives the wanted setup."""
     if wanted.balance != today.balance:
         with tempfile.TemporaryDirectory() as folder:
             strategy = read_inputs(Options(proxy_config=_config(folder, wanted, measurements))).document.config["strategy"]
-        return [f"strategy={json.dumps(strategy)}"]
-    *others, last = document.config["servers"]
-    count = last["count"] + len(wanted.servers) - len(today.servers)
-    return [f"servers={json.dumps([*others, last | {'count': count}] if count else others)}"]
+        return overridden(document, [f"strategy={json.dumps(strategy)}"])
+    return resized(document, str(len(wanted.servers)))
 
 
 def _measurement(setup: Setup, measurements: Measurements) -> store.Measurement:

@@ -10,7 +10,7 @@ from string import Template
 from simulator.engine import ENGINE_VERSION
 from simulator.scenarios import validation
 from tests.validation import compare, protocols, store
-from tests.validation.cases import FAMILIES, FIRST_SERIES, REPLAYS
+from tests.validation.cases import BLIND_FAMILIES, FAMILIES, REPLAYS, SERIES
 from tests.validation.compare import Figure, Forecast, Measurements, Replay
 from tests.validation.measure import LATE_MS, program_of
 
@@ -62,8 +62,8 @@ def page(results: Results) -> str:
     runs = [run for measurement in results.measurements.values() for run in measurement.get("runs", ())]
     late = [run["client_late_p99_ms"] for run in runs]
     overheads = [compare.rig_overhead_ms(replay.setup, results.measurements) for replay in results.replays]
-    first = [replay for replay in results.replays if replay.setup in FIRST_SERIES]
-    second = [replay for replay in results.replays if replay.setup not in FIRST_SERIES]
+    series = {name: [replay for replay in results.replays if replay.setup in setups] for name, setups in SERIES.items()}
+    blind = [forecast for forecast in results.predictions if any(forecast.setup in family.setups for family in BLIND_FAMILIES)]
     misses = [result.setup.name for result in (*results.replays, *results.predictions) if not result.matches]
     return Template(TEMPLATE.read_text(encoding="utf-8")).substitute(
         engine=ENGINE_VERSION, versions=", ".join(f"{product} {results.version(program)}" for program, product in PRODUCTS.items()),
@@ -71,9 +71,9 @@ def page(results: Results) -> str:
         targets="\n".join(target_rows(results)), misses=", ".join(misses) or "none", runs=len(runs), seeds=compare.SEEDS,
         overhead=f"{min(overheads):.0f} to {max(overheads):.0f}", late_limit=LATE_MS, late_median=f"{median(late):.0f}",
         late_most=f"{max(late):.0f}", repeated=sum(measurement.get("repeated", 0) for measurement in results.measurements.values()),
-        strict=_share([replay.matches and replay.failed.matches for replay in results.replays]),
-        first=_share([replay.matches for replay in first]), first_rows="\n".join(map(replay_row, first)),
-        second=_share([replay.matches for replay in second]), second_rows="\n".join(map(replay_row, second)),
+        **{name: _share([replay.matches for replay in replays]) for name, replays in series.items()},
+        **{f"{name}_rows": "\n".join(map(replay_row, replays)) for name, replays in series.items()},
+        blind=_share([forecast.matches for forecast in blind]), blind_covered=_share([forecast.covered for forecast in blind]),
         forecast_rows="\n".join(map(forecast_row, results.forecasts)),
         width_p50=_width(forecast.p50 for forecast in results.predictions),
         width_p99=_width(forecast.p99 for forecast in results.predictions),
@@ -123,7 +123,7 @@ def replay_row(replay: Replay) -> str:
     failed = f"{_real(replay.failed)} / {replay.failed.simulated:,.0f}"
     return _row(replay.setup.name, replay.setup.description, len(replay.p50.runs),
                 *(f"{_real(figure)} / {figure.simulated:,.0f} / {_error(figure, figure.matches)}" for figure in (replay.p50, replay.p99)),
-                failed if replay.failures_match else f"**{failed}**", "yes" if replay.matches else "**no**")
+                failed if replay.failed.matches else f"**{failed}**", "yes" if replay.matches else "**no**")
 
 
 def forecast_row(forecast: Forecast) -> str:

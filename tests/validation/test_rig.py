@@ -49,11 +49,11 @@ def test_missing_programs_are_named_with_their_packages(monkeypatch):
 
 
 def test_a_late_run_is_repeated_a_bounded_number_of_times(monkeypatch):
-    lateness = iter([99, 3, 99, 99, 4])
+    lateness = iter([99, 3, 99, 99, 4, 5, 6])
     monkeypatch.setattr(programs, "version", lambda program: "1.0.0")
     monkeypatch.setattr(measure.proxy, "run", lambda setup, port: ({"client_late_p99_ms": next(lateness)}, b"log"))
     measurement = measure._measure_case(measure.Task("a2-nginx-two", 0, None)).measurement
-    assert ([run["client_late_p99_ms"] for run in measurement["runs"]], measurement["repeated"]) == ([3, 99, 4], 2)
+    assert ([run["client_late_p99_ms"] for run in measurement["runs"]], measurement["repeated"]) == ([3, 99, 4, 5, 6], 2)
 
 
 @pytest.mark.proof
