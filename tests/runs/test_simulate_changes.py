@@ -52,8 +52,7 @@ def simulate(arguments: str) -> str:
 
 @pytest.mark.parametrize(("servers", "active", "lines"), [
     ("+2", 6, ["+ server 192.0.2.6:8080 weight=2;", "+ server 192.0.2.7:8080 weight=2;"]), ("4", 4, []),
-    ("-1", 3, ["- server 10.0.0.4:80 ;", "+ server 10.0.0.4:80 down;"]),
-    ("2", 2, ["- server 10.0.0.3:80 weight=2;", "- server 10.0.0.4:80 ;", "+ server 10.0.0.4:80 down;"])])
+    ("-1", 3, ["- server 10.0.0.4:80 ;"]), ("2", 2, ["- server 10.0.0.3:80 weight=2;", "- server 10.0.0.4:80 ;"])])
 def test_servers_resizes_the_whole_pool_and_leaves_the_backup(servers, active, lines):
     result = json.loads(simulate(f"--proxy-config mixed.conf --set duration_s=15 --servers {servers} --json"))
     assert sum(server["ok"] > 0 for server in result["servers"]) == active
@@ -91,7 +90,7 @@ def test_a_slow_server_splits_the_pool_and_the_output_shows_it(files):
     assert "servers in total: 9 (servers.0: count 5," in one_group and "now 9 in total" in one_group and "\nhint: " not in one_group
     whole = simulate("--proxy-config equal.conf --recording access.log --servers 5")
     assert "servers in total: 5 (" in whole and "only one group" not in whole and "\n- server 10.0.0.6:80" in whole
-    assert "\nhint: To describe the setup that wrote the log, add --workers N" in whole
+    assert "which is number 3 of 6." in whole and "\nhint: To describe the setup that wrote the log, add --workers N" in whole
     p99 = latencies[-(len(latencies) // 100) - 1]
     assert f"and p99 {p99:.0f} ms." in whole.rpartition("\n\nSummary (")[2]
 

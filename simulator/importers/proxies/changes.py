@@ -86,8 +86,8 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     plan = Plan(origin.directives, setup.selection.originals if setup and has_file else _examples(origin, product), product.key)
     try:
         today = config_of(origin.options)
-        groups = servers_of(today, product.max_weight)
-        goal = Goal(today, config, flat(groups), fates(groups, servers_of(config, product.max_weight)))
+        goal = Goal(today, config, flat(servers_of(today, product.max_weight)),
+                    fates(today, config, product.max_weight, has_first=origin.product == "haproxy"))
         has_strategy = product.write(plan, goal)
         edits = sorted(product.edits(plan), key=lambda edit: (edit.line is None, edit.file, edit.line))
         differences = _differences(origin, plan, goal, has_strategy)

@@ -1,9 +1,11 @@
 """Compares load balancer options by what they do, so that equivalent spellings are equal."""
 
+from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
+from itertools import product
 from math import lcm
 
-from simulator.importers.proxies.derivation import Server
+from simulator.importers.proxies.derivation import MAX_COUNT, Server
 from simulator.importers.proxies.scenario import BALANCER_SIDE
 from simulator.systems.load_balancer.config import Config
 from simulator.systems.load_balancer.config.presets import NEVER_MS
@@ -12,23 +14,56 @@ _SWITCHES = {"health": "on", "outliers": "on", "queue": "on", "slow_start": "win
 """Groups of options that do nothing unless one of them is set."""
 
 
-def servers_of(config: Config, max_weight: int) -> list[list[Server]]:
-    """The servers of each group with their effective settings, and with whole weights in the same proportion."""
-    passive, limit = config.passive, getattr(config.strategy, "maxconn", None)
-    limit = limit if config.strategy.name == "first" and limit and limit < 1_000_000 else None
+def servers_of(config: Config, max_weight: int, has_first: bool = True) -> list[list[Server]]:
+    """The servers of each group with their effective settings, and with whole weights in the same proportion.
+
+    has_first: the product has the strategy `first`, whose limit per server becomes a connection limit.
+    """
+    passive, fills = config.passive, has_first and config.strategy.name == "first"
+    limit = getattr(config.strategy, "maxconn", None)
     weights = _whole([group.weight or (1 if config.equal_weights else group.speed * group.slots) for group in config.servers], max_weight)
-    return [[Server(weight, group.backup, group.disabled, group.max_connections or limit,
+    return [[Server(weight, group.backup, group.disabled,
+                    group.max_connections or (limit or group.slots if fills and limit != MAX_COUNT else None),
                     (passive.max_fails if group.max_fails is None else group.max_fails) if passive.on else 0,
                     passive.fail_timeout_ms if group.fail_timeout_ms is None else group.fail_timeout_ms,
                     group.unchecked and config.health.on)] * group.count for group, weight in zip(config.servers, weights, strict=True)]
 
 
-def fates(today: list[list[Server]], wanted: list[list[Server]]) -> list[list[Server]]:
-    """For each of today's servers, those that take its place. Groups are matched with groups if there are equally many."""
-    if len(today) != len(wanted):
-        today, wanted = [flat(today)], [flat(wanted)]
-    return [new[index:index + 1] if index < len(old) - 1 else new[index:] for old, new in zip(today, wanted, strict=True)
-            for index in range(len(old))]
+def fates(today: Config, wanted: Config, max_weight: int, has_first: bool = True) -> list[list[Server]]:
+    """For each of today's servers, those that take its place. New servers follow the last one before them."""
+    old_groups, new_groups = servers_of(today, max_weight, has_first), servers_of(wanted, max_weight, has_first)
+    if len(new_groups) > len(old_groups) and len(flat(new_groups)) == len(flat(old_groups)):  # a group was split
+        return [[server] for server in flat(new_groups)]
+    found: list[list[Server]] = []
+    ahead: list[Server] = []
+    for old_places, new_places in _aligned(*([group.model_dump() for group in config.servers] for config in (today, wanted))):
+        old, new = flat([old_groups[place] for place in old_places]), flat([new_groups[place] for place in new_places])
+        found += [new[index:index + 1] for index in range(len(old))]
+        (found[-1] if found else ahead).extend(new[len(old):])
+    found[-1].extend(ahead)
+    return found
+
+
+def _aligned(old: Sequence[Mapping[str, object]], new: Sequence[Mapping[str, object]]) -> Iterator[tuple[range, range]]:
+    """Pairs of runs of groups, in order, such that the fewest servers differ. A group that was removed or added has an empty partner."""
+    def cost(before: Mapping[str, object] | None, after: Mapping[str, object] | None) -> float:
+        if before is None or after is None:
+            return 1.0
+        names = before.keys() | after.keys()
+        return sum(0.1 if name == "count" else 0.3 for name in names if before.get(name) != after.get(name))
+
+    best: dict[tuple[int, int], tuple[float, int, int]] = {(len(old), len(new)): (0.0, 0, 0)}
+    for i, j in product(reversed(range(len(old) + 1)), reversed(range(len(new) + 1))):
+        steps = [(cost(old[i] if di else None, new[j] if dj else None) + best[i + di, j + dj][0], -di - dj, di)
+                 for di, dj in ((1, 1), (1, 0), (0, 1)) if (i + di, j + dj) in best]
+        if steps:
+            total, both, di = min(steps)
+            best[i, j] = (total, di, -both - di)
+    i = j = 0
+    while (i, j) != (len(old), len(new)):
+        _total, di, dj = best[i, j]
+        yield range(i, i + di), range(j, j + dj)
+        i, j = i + di, j + dj
 
 
 def flat(groups: list[list[Server]]) -> list[Server]:

@@ -49,9 +49,4 @@ def resized(document: ScenarioDocument, wanted: str) -> ScenarioDocument:
         removed = min(counts[index], max(-change, 0))
         counts[index], change = counts[index] - removed, change + removed
     groups = [group.model_dump(mode="json") | {"count": counts.get(index, group.count)} for index, group in enumerate(config.servers)]
-    while groups[-1]["count"] == 0:
-        groups.pop()
-    for group, before in zip(groups, config.servers, strict=False):
-        if group["count"] == 0:  # dropping it would move the backup servers behind it to other lines of the configuration
-            group |= {"count": before.count, "disabled": True}
-    return with_config(document, {"servers": groups})
+    return with_config(document, {"servers": [group for group in groups if group["count"]]})

@@ -5,7 +5,7 @@ from functools import partial
 from itertools import count, groupby
 
 from simulator.engine.words import N_
-from simulator.importers.proxies.derivation import Json, Server
+from simulator.importers.proxies.derivation import MAX_COUNT, Json, Server
 from simulator.importers.proxies.haproxy import vocabulary
 from simulator.importers.proxies.haproxy.options import MEANINGS, TURN_AROUND_MS, server_count
 from simulator.importers.proxies.plan import Edit, Goal, Plan, line_edits, time_text
@@ -91,6 +91,9 @@ def _strategy(plan: Plan, goal: Goal) -> bool:
         plan.set("pool", "hash-type", "map-based" if is_modulo else "consistent")
         if "balance_factor" in wanted or plan.find("hash-balance-factor"):
             plan.set("pool", "hash-balance-factor", round(100 * wanted.get("balance_factor", 0)))
+    if algorithm == "first" and wanted["maxconn"] != MAX_COUNT and not all(group.max_connections for group in goal.wanted.servers):
+        plan.notes.append(Phrase(N_("balance first needs maxconn on each server. When all are full, HAProxy queues the request, whereas "
+                                    "the simulation sent it to a server.")))
     if _needs_cookies(plan, goal):
         plan.set("pool", "cookie", "SERVERID", "insert", "indirect", "nocache")
     elif today["name"] == "sticky_cookie" != wanted["name"]:
