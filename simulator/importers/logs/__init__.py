@@ -16,6 +16,7 @@ from simulator.importers.logs.reading import Source, head_rows, read_source
 from simulator.scenarios.recordings.current import MAX_WORKERS, CurrentSetup
 from simulator.scenarios.recordings.recording import Recording
 from simulator.importers.logs.replay import SERVERS_AT_MOST, readable, scenario
+from simulator.importers.logs.upstream_rows import as_asked, for_upstream
 from simulator.systems.load_balancer.strategies import strategies
 
 __all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview",
@@ -33,7 +34,7 @@ def preview(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None
     source = Source(file, limits)
     mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
     names, rows = head_rows(mapping, source.head)
-    recording = read_source(source, _name(filename), mapping, limits, today(servers), _checked(current))
+    recording = _recording(source, filename, mapping, limits, servers, current)
     return Preview(mapping, columns_of(names, rows), first_rows(rows), recording)
 
 
@@ -43,7 +44,13 @@ def read(file: BinaryIO, filename: str, mapping: Mapping | dict | None = None, l
     limits = limits or Limits()
     source = Source(file, limits)
     mapping = _with_hash(configured_mapping(mapping, source.head, current.log_formats if current else ()), current)
-    return read_source(source, _name(filename), mapping, limits, today(servers), _checked(current))
+    return _recording(source, filename, mapping, limits, servers, current)
+
+
+def _recording(source: Source, filename: str, mapping: Mapping, limits: Limits, servers: int | None,
+               current: CurrentSetup | None) -> Recording:
+    selecting = for_upstream(mapping, source.head, current)
+    return as_asked(read_source(source, _name(filename), selecting, limits, today(servers), _checked(current)), mapping, selecting)
 
 
 def replay(recording: Recording, servers: int | None = None) -> dict:

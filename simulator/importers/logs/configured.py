@@ -12,7 +12,7 @@ MAX_FORMATS = 20
 MIN_SHARE = 0.9
 """The fraction of the first lines that a format string must match."""
 
-_ROLES = ("duration", "upstream", "server", "queued", "backend")
+_ROLES = ("time", "duration", "upstream", "server", "queued", "backend")
 _BESIDE_A_FORMAT = {"only", "hash"}
 """Fields of a mapping that say nothing about the format."""
 
@@ -41,7 +41,7 @@ def _matching(fields: Names[str, object], head: list[str]) -> Mapping | None:
         share = len(first_rows(parser, head)) / max(sum(bool(line.strip()) for line in head), 1)
     except Mistake:
         return None
-    has_columns = all(column_indices(name, parser.columns) for name in (mapping.time, *_columns(mapping).values()))
+    has_columns = all(column_indices(name, parser.columns) for name in _columns(mapping).values())
     return mapping if mapping.duration and has_columns and share >= MIN_SHARE else None
 
 

@@ -25,6 +25,7 @@ _TOTAL_TIME = re.compile(r"rt|t|(req|request|resp|response|total)_time(_\w+)?|du
 _UPSTREAM_TIME = re.compile(r"urt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
 _UPSTREAM_ADDRESS = re.compile(r"ua|to|(u|up|ups|upstream|backend|target)[_-]?(addr|address|host|server|ip)?", re.I)
 _SOCKET = re.compile(r"(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:]+\]):\d|unix:")
+_MSEC = re.compile(r"\d{10}\.\d{3}")
 _AGENT = re.compile(r"[\w.-]+/\d|\w+ \w")
 _PORTS = {"80", "443", "8080", "8443"}
 _CLOSING = {"[": "]", '"': '"', "": ""}
@@ -81,7 +82,19 @@ def inferred(head: Sequence[str]) -> dict[str, object] | None:
     if rest and not rest[0].opening and not rest[0].key and rest[0].all(str.isdigit):
         rest[0].name = "body_bytes_sent"
     addresses = _addresses(tokens, rest)
+    if precise := _precise_time(tokens, tokens[time]):
+        precise.name, rest = "msec", [token for token in rest if token is not precise]
+        found |= {"time": "$msec", "time_unit": "s"}
     return {"format": "nginx"} | found | _durations(rest) | addresses | {"pattern": " ".join(token.written() for token in tokens)}
+
+
+def _precise_time(tokens: list[Token], time: Token) -> Token | None:
+    """NGINX's $msec: seconds since 1970 with three decimals that are the same moments as `time`, if that has whole seconds."""
+    if any(re.search(r":\d\d[.,]\d", text) for text in time.values):
+        return None
+    seconds = [re.findall(r"\d:\d\d:(\d\d)(?!:)", text)[-1:] for text in time.values]
+    return next((token for token in tokens if all(map(_MSEC.fullmatch, token.values))
+                 and seconds == [[f"{int(text.partition('.')[0]) % 60:02}"] for text in token.values]), None)
 
 
 def _addresses(tokens: list[Token], rest: list[Token]) -> dict[str, str]:

@@ -27,7 +27,7 @@ class Selection:
     """The directives that apply to an upstream, outer blocks first, and the findings about what was left out.
 
     originals: one for each directive. addresses: one for each server, as written. logged_as: the same, as the access log has them.
-    log_formats: the format strings of the whole file.
+    log_formats: the format strings of the whole file. others_logged_as: NGINX's servers of other upstreams.
     """
 
     name: str
@@ -38,6 +38,7 @@ class Selection:
     addresses: list[str] = field(default_factory=list)
     logged_as: list[str] = field(default_factory=list)
     log_formats: list[str] = field(default_factory=list)
+    others_logged_as: list[str] = field(default_factory=list)
 
     def add(self, scope: Scope, words: Words, place: tuple[str, int], original: Original) -> None:
         """Append a directive. `words` must be redacted already; `place` is the file's label and the line."""

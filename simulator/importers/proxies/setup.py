@@ -58,7 +58,8 @@ class ProxySetup:
         active = [(server, address) for server, address in zip(derived.servers, self.selection.logged_as, strict=True) if server.is_active]
         return CurrentSetup(servers=len(active) or None, strategy=name_of(derived.options["strategy"]), hash=derived.hash,
                             weights=tuple(float(server.weight) for server, _ in active), addresses=tuple(address for _, address in active),
-                            log_formats=tuple(dict.fromkeys(self.selection.log_formats)))
+                            log_formats=tuple(dict.fromkeys(self.selection.log_formats)),
+                            other_addresses=tuple(set(self.selection.others_logged_as) - set(self.selection.logged_as)))
 
 
 def read(file: BinaryIO, filename: str, upstream: str | None = None, include_root: Path | None = None) -> ProxySetup:

@@ -27,6 +27,9 @@ MIN_STEPS, MAX_STEPS, STEP_BUDGET = 10, 250, 3_000_000
 MAX_SIZES = 4
 """Workers are inferred separately for at most this many levels of request rate."""
 
+OVERESTIMATED_FROM = 4
+"""With a coarse clock and unequal weights, this many workers or more can be one too many."""
+
 SCALES = (0.99, 1.06)
 """The range of the correction for sampled times, which ignore that a load-aware strategy avoids busy servers."""
 
@@ -239,10 +242,13 @@ class _Fitter:
         usual, found = self._inferred[0][1], []
         if self._workers_from == "given" or self._limit:
             return ()
-        for count in sorted({usual.low, usual.high if usual.queues else min(4 * usual.best, MAX_WORKERS)} - {usual.best}):
-            workers = np.maximum(np.rint(self._workers * count / usual.best), 1).astype(np.int64)
+        factors = {usual.low / usual.best, (usual.high if usual.queues else min(4 * usual.best, MAX_WORKERS)) / usual.best}
+        if len(self._inferred) > 1 and self._window.ticks is not None and (most := int(self._workers.max())) >= OVERESTIMATED_FROM:
+            factors.add((most - 1) / most)
+        for factor in sorted(factors - {1.0}):
+            workers = np.maximum(np.rint(self._workers * factor), 1).astype(np.int64)
             work = self._window.resolved(workers, self._rotating, STEPS).work(workers).clip(0) * self._speeds[self._visits.server]
-            found.append(Explanation(differs="workers", workers=count / usual.best, work=round(float(work.sum() / self._work.sum()), 4)))
+            found.append(Explanation(differs="workers", workers=factor, work=round(float(work.sum() / self._work.sum()), 4)))
         return tuple(found)
 
     def _whole_log(self, scale: float) -> tuple[NDArray[np.int64], NDArray[np.int64] | None]:

@@ -20,6 +20,7 @@ class CurrentSetup:
     addresses: the configured servers as a log names them. They are never stored.
     hash: the value for Mapping.hash, applied if the log has the column that it needs.
     log_formats: the configuration's format strings, one of which may describe the log.
+    other_addresses: the servers of the configuration's other upstreams, whose requests are left out.
     """
 
     servers: int | None = None
@@ -29,6 +30,7 @@ class CurrentSetup:
     addresses: tuple[str, ...] = ()
     hash: str | None = None
     log_formats: tuple[str, ...] = ()
+    other_addresses: tuple[str, ...] = ()
 
     def foreign(self, logged: Sequence[str]) -> int:
         """How many of the logged servers are not configured. 0 if that is unknown, as for host names that a log shows resolved."""

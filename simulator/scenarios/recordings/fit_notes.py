@@ -21,7 +21,7 @@ UNSERVED = N_("Requests that failed or reached no server: {unserved:,}. Retried 
 SERVER_ERRORS = N_("Logged requests with a 5xx status: {count:,} ({share} %). A replay fails requests only through overload or faults, so "
                    "its failure count and SLO verdict leave these errors out.")
 FOREIGN_SERVERS = N_("Servers that are in the log but not in the configuration: {count}. If the log is of another upstream or of several, "
-                     "choose the matching upstream or select the rows with the mapping's `only`.")
+                     "choose the matching upstream or select its rows with row conditions (mapping.only).")
 SERVER_FIELD = N_("To settle this, log the upstream server: $upstream_addr in NGINX, option httplog in HAProxy, UPSTREAM_HOST in Envoy.")
 WORKERS_FIELD = N_("To settle this, enter the number of workers per server, or log the application's own processing time, such as "
                    "$upstream_http_x_runtime in NGINX.")
@@ -35,7 +35,7 @@ _WORKERS_AT_LEAST = N_("Too few requests queued at the servers to reveal their c
                        "concurrency in the log. Enter the real number before you remove servers or add load.")
 _SERVERS_GUESSED = N_("Number of servers: {servers} guessed. The verdicts on capacity are about that setup, which may not be yours.")
 _WORKERS_ASSUMED = N_("Workers per server: {workers} assumed, because the log does not name the servers. Enter the number if you know it.")
-_SPEEDS = N_("The servers differ in speed: the fastest is {ratio} times as fast as the slowest.")
+_SPEEDS = N_("The servers differ in speed: the fastest is {ratio} times as fast as the slowest, which is number {place} of {servers}.")
 _RIVALS = N_("Other setups explain the log about as well, and need {low} % to {high} % of the estimated capacity. {remedy}")
 
 
@@ -57,7 +57,8 @@ def of_servers(fitted: Fitted, queues: bool, has_strategy: bool) -> list[Phrase]
         workers = ", ".join(map(str, sorted({group.workers for group in fitted.groups})))
         notes.append(Phrase(_WORKERS_FOUND if queues else _WORKERS_AT_LEAST, workers=workers))
     if max(speeds) > min(speeds):
-        notes.append(Phrase(_SPEEDS, ratio=f"{max(speeds) / min(speeds):.2g}"))
+        place = 1 + sum(group.count for group in fitted.groups[:speeds.index(min(speeds))])
+        notes.append(Phrase(_SPEEDS, ratio=f"{max(speeds) / min(speeds):.2g}", place=place, servers=fitted.servers))
     return notes
 
 

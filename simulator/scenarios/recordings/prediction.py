@@ -56,6 +56,7 @@ _UNANSWERED = N_("No request was answered, so there is no latency to predict.")
 _WIDE = N_("The interval extends more than 25 % from the prediction.")
 _SENSITIVE = N_("The result is sensitive to the fit: {more} % more work would raise p99 by {rise} %.")
 _OVERLOADED = N_("The servers are at or beyond their capacity, so latency depends on how long the traffic lasts.")
+_NEARLY_OVERLOADED = N_("Within the uncertainty of the fit, the servers may be beyond their capacity.")
 _UNCALIBRATED = N_("The model has not been shown to reproduce the log on the current setup.")
 _GUESSED_SERVERS = N_("The number of servers was guessed. Enter it or add the proxy configuration.")
 _GUESSED_WORKERS = N_("The number of workers per server was guessed. Enter it.")
@@ -263,7 +264,7 @@ def _doubts_about_scenario(document: ScenarioDocument, fitted: Fitted, recording
 def _doubts_about_result(figures: Mapping[str, Figure], runs: _Runs, fitted: Fitted, whole: _Outcome) -> Iterator[Phrase]:
     base, p99 = runs.plain[0], figures["p99_ms"].value
     if not (whole.stable and runs.more.stable):
-        yield Phrase(_OVERLOADED)
+        yield Phrase(_NEARLY_OVERLOADED if whole.stable else _OVERLOADED)
     ratios = [1.0, *(rival.latencies["p99_ms"] / base.latencies["p99_ms"] for rival in runs.rivals)]
     if any(rival.stable != base.stable for rival in runs.rivals):
         yield Phrase(_RIVALS_ON_LOAD, remedy=fit_notes.remedy(fitted))

@@ -91,6 +91,8 @@ class Configuration:
         for other, (node, _) in ({target: found[0] for target, found in self._routes.items()} | self._upstreams).items():
             if other != name:
                 selection.findings.append(finding(f"{node.name} {OMITTED}", "other_upstream", node.label, node.line))
+                servers = [server.arguments[0] for server in node.block or () if server.name == "server" and server.arguments]
+                selection.others_logged_as += [_with_port(address, 80) for address in (servers if node.block else [other])]
         return selection
 
     def _main_route(self, routes: list[Route]) -> Route | None:
@@ -279,9 +281,13 @@ def _add_direct(selection: Selection, node: Node) -> None:
     selection.add("pool", ["server", ADDRESS], (node.label, node.line), Original(["server", selection.logged_as[0]], "", node.path))
 
 
-def _add_address(selection: Selection, node: Node, address: str, default_port: int) -> None:
+def _with_port(address: str, default_port: int) -> str:
     is_complete = address.startswith("unix:") or re.search(r":[0-9$]", address.rpartition("]")[2])
-    selection.add_server(address, address if is_complete else f"{address}:{default_port}")
+    return address if is_complete else f"{address}:{default_port}"
+
+
+def _add_address(selection: Selection, node: Node, address: str, default_port: int) -> None:
+    selection.add_server(address, _with_port(address, default_port))
     try:
         ipaddress.ip_address(selection.logged_as[-1].rpartition(":")[0].strip("[]"))
     except ValueError:

@@ -1,0 +1,56 @@
+"""Leaves out the requests of other upstreams when a log comes with a proxy configuration."""
+
+from dataclasses import replace
+
+from simulator.engine.words import N_
+from simulator.importers.logs.conditions import MAX_ALTERNATIVES, any_of, is_backend_and_server, parse_condition
+from simulator.importers.logs.layout import column_indices, cutter, first_rows
+from simulator.importers.logs.mapping import Mapping
+from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.current import CurrentSetup
+from simulator.scenarios.recordings.recording import Recording
+
+_LEFT_OUT = N_("Requests that were left out because they did not go to the chosen upstream: {count:,}.")
+
+
+def for_upstream(mapping: Mapping, head: list[str], current: CurrentSetup | None) -> Mapping:
+    """`mapping` with a condition for the chosen upstream, unless it selects servers or backends itself."""
+    if current is None or not current.addresses or not (mapping.server or mapping.backend):
+        return mapping
+    parser = cutter(mapping, head)
+    places = {role: found[0] for role in ("server", "backend") if (found := column_indices(getattr(mapping, role) or "", parser.columns))}
+    if any(parse_condition(condition, parser.columns, mapping).column in places.values() for condition in mapping.only or ()):
+        return mapping
+    rows = first_rows(parser, head)
+    cells = {role: {row[place].strip() for row in rows} for role, place in places.items()}
+    condition = _backend(mapping, cells, current) if is_backend_and_server(current.addresses[0]) else _not_others(mapping, cells, current)
+    return mapping.model_copy(update={"only": [*(mapping.only or ()), condition]}) if condition else mapping
+
+
+def _backend(mapping: Mapping, cells: dict[str, set[str]], current: CurrentSetup) -> str | None:
+    """HAProxy logs the backend's name. If the first rows lack it, the log may be of a backend that was renamed."""
+    name = current.addresses[0].partition("/")[0]
+    if name in cells.get("backend", ()):
+        return any_of(str(mapping.backend), [name])
+    return any_of(str(mapping.server), [f"{name}/*"]) if any(cell.startswith(f"{name}/") for cell in cells.get("server", ())) else None
+
+
+def _not_others(mapping: Mapping, cells: dict[str, set[str]], current: CurrentSetup) -> str | None:
+    """NGINX logs only addresses. Unknown ones stay, because they may be servers that have since left this upstream."""
+    others = sorted(address for address in current.other_addresses if len(address) < 100 and "*" not in address)[:MAX_ALTERNATIVES]
+    if not others or cells.get("server", set()).isdisjoint(current.addresses):
+        return None
+    return any_of(f"{mapping.server}!", others)
+
+
+def as_asked(recording: Recording, asked: Mapping, used: Mapping) -> Recording:
+    """`recording` without the added condition, whose addresses must not be stored, and with a warning that explains its effect."""
+    if used is asked or recording.reading is None:
+        return recording
+    warnings = [Phrase(_LEFT_OUT, **warning.values) if not asked.only and _counts_excluded(warning) else warning
+                for warning in recording.warnings]
+    return replace(recording, warnings=warnings, reading=replace(recording.reading, mapping=asked.model_dump(mode="json")))
+
+
+def _counts_excluded(warning: object) -> bool:
+    return isinstance(warning, Phrase) and "mapping.only" in warning.template and "left out" in warning.template
