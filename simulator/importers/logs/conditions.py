@@ -25,6 +25,7 @@ Values = Callable[[str], list[str]]
 _ATTEMPTS = re.compile(r",\s*| : ")  # NGINX: a comma between attempts, a colon after an internal redirect
 _SCHEME = re.compile(r"^[a-z0-9]+://")
 _MAX_CELL = 4000
+_EXAMPLES = 5
 
 
 @dataclass(frozen=True)
@@ -37,9 +38,13 @@ class Condition:
     test: Callable[[str], bool]
     values: Values
 
-    def example(self, cell: str) -> str:
-        """The value in `cell` that a user would compare with."""
-        return next(iter(self.values(cell.strip())), cell.strip())
+    def unmet(self, count: int, cells: Iterable[str]) -> Mistake:
+        """The error for a log in which this condition rejects all of `count` requests. `cells` are some of theirs."""
+        values = dict.fromkeys(next(iter(self.values(cell.strip())), cell.strip())[:80] for cell in cells)
+        sentence = N_('Row conditions (mapping.only): none of {count:,} requests meets "{condition}". Values of {column} include '
+                      "{values}.")
+        return Mistake("mapping.only", Phrase(sentence, count=count, condition=self.text[:80], column=self.name,
+                                              values=", ".join(f'"{value}"' for value in list(values)[:_EXAMPLES])))
 
 
 def parse_condition(condition: str, columns: list[str], mapping: Mapping) -> Condition:

@@ -34,8 +34,9 @@ def no_requests(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistak
 
 
 def none_selected(count: int) -> Mistake:
-    """The error for conditions that none of `count` requests meets."""
-    return Mistake("mapping.only", Phrase(N_("None of the {count:,} requests meets the conditions in mapping.only."), count=count))
+    """The error for conditions that exclude `count` requests and leave only invalid rows."""
+    sentence = N_("Row conditions (mapping.only): {count:,} requests were left out, and none of the other rows could be parsed.")
+    return Mistake("mapping.only", Phrase(sentence, count=count))
 
 
 def settle_unit(columns: Columns, mapping: Mapping, roles: "Roles") -> None:
@@ -120,7 +121,7 @@ def _length_guess(duration: Column | None, mapping: Mapping, unit: str) -> Phras
 
 def _left_out(skipped: int, excluded: int) -> list[Phrase]:
     sentences = (N_("Lines that were left out because they are not separate requests: {count:,}."),
-                 N_("Requests that were left out by mapping.only, such as outgoing calls: {count:,}."))
+                 N_("Requests that were left out by Row conditions (mapping.only): {count:,}."))
     return [Phrase(sentence, count=count) for sentence, count in zip(sentences, (skipped, excluded), strict=True) if count]
 
 

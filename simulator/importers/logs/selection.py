@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from simulator.importers.logs import jmeter
-from simulator.importers.logs.conditions import parse_condition
+from simulator.importers.logs.conditions import Condition, parse_condition
 from simulator.importers.logs.formats import Rows
 from simulator.importers.logs.known import KNOWN
 from simulator.importers.logs.layout import column_indices
@@ -22,6 +22,25 @@ _COMMON = 0.25
 """Rows without a duration are a kind of line, not occasional gaps, from this fraction on."""
 
 _MAX_PENDING = 200_000
+_MAX_CELLS = 200
+
+
+class _Filter:
+    """Applies a condition to column `at` of each chunk, and remembers some cells until a row has passed."""
+
+    def __init__(self, condition: Condition, at: int):
+        self.condition, self._at = condition, at
+        self.tested = self.passed = 0
+        self.cells: list[str] = []
+
+    def apply(self, rows: Rows) -> Rows:
+        """The rows that pass."""
+        kept = rows.only(list(map(self.condition.test, rows.columns[self._at])))
+        self.tested += len(rows.lines)
+        self.passed += len(kept.lines)
+        if not self.passed and len(self.cells) < _MAX_CELLS:
+            self.cells = list(dict.fromkeys([*self.cells, *rows.columns[self._at]]))[:_MAX_CELLS]
+        return kept
 
 
 class Selection:
@@ -37,7 +56,7 @@ class Selection:
         known = KNOWN.get(mapping.format)
         self._marks = [(at, re.compile(fits)) for name, fits in (known.only if known else {}).items() for at in self._extracted(name)]
         conditions = [parse_condition(condition, columns, mapping) for condition in mapping.only or ()]
-        self._conditions = [(extract(condition.column), condition.test) for condition in conditions]
+        self._conditions = [_Filter(condition, extract(condition.column)) for condition in conditions]
         self._labels = self._extracted("label") if mapping.format == "jmeter_csv" else []
         self._threads = self._extracted("threadName") if self._labels else []
         needs = requirements(mapping, columns, head)
@@ -47,17 +66,20 @@ class Selection:
         self._pending: dict[tuple[str, ...], list[str]] = {}
 
     def requests(self, chunks: Iterable[Rows]) -> Iterator[Rows]:
-        """The requests in each chunk."""
+        """The requests in each chunk. Raises Mistake at the end if a condition rejected them all."""
         if self._labels:
             chunks = jmeter.without_parents(chunks, self._labels[0], next(iter(self._threads), None))
         for rows in chunks:
             requests = self._requests(rows)
             kept = requests
-            for at, test in self._conditions:
-                kept = kept.only(list(map(test, kept.columns[at])))
+            for condition in self._conditions:
+                kept = condition.apply(kept)
             self.skipped += rows.skipped + len(rows.lines) - len(requests.lines)
             self.excluded += len(requests.lines) - len(kept.lines)
             yield kept
+        for each in self._conditions:
+            if each.tested and not each.passed:
+                raise each.condition.unmet(each.tested, each.cells)
 
     def sample(self, cells: list[Sequence[str]]) -> list[Sequence[str]]:
         """The requests among the first rows, or all of those rows if they hold none. Nothing is counted."""

@@ -15,6 +15,8 @@ const OWN = ["csv", "jsonl", "pattern"]; // what a person can say of a file that
 const DELIMITERS = { ",": t("comma"), ";": t("semicolon"), "\t": t("tab"), "|": t("pipe"), " ": t("space") };
 const SETTLED_BY = { time: ["time_unit", "time_is"], duration: ["duration_factor"] }; // said of one column, wrong for another
 
+const CONDITIONS = ["path=/api/*", "server=10.0.1.*", "backend=app", "status!=404|499"];
+
 const UNKNOWN = { servers: "", workers: "", strategy: "" };
 
 /** `preview(settings)` is called a moment after a change; `keep(settings, name)` at the end. `titles`: of formats.
@@ -119,19 +121,21 @@ function Columns({ look, mapping, change, wrongAt }) {
 }
 
 /** Mapping.only, one condition per line. It is applied when the field loses the focus. */
-function RowConditions({ mapping, change, wrongAt }) {
+function RowConditions({ look, mapping, change, wrongAt }) {
   const [draft, setDraft] = useState(null);
   const apply = () => {
     const only = draft.split("\n").map((line) => line.trim()).filter(Boolean);
     change({ only });
     setDraft(null);
   };
-  return html`<details open=${mapping.only?.length > 0 || draft !== null || undefined}><summary>${t("Row conditions")}</summary><div class="field">
+  const advised = look.warnings.some((sentence) => sentence.includes("mapping.only"));
+  return html`<details open=${mapping.only?.length > 0 || draft !== null || advised || undefined}><summary>${t("Row conditions")}</summary><div class="field">
     <textarea class="input mono" id="mapping-only" rows="2" spellcheck=${false} value=${draft ?? (mapping.only ?? []).join("\n")}
-      aria-label=${t("Row conditions")} aria-invalid=${wrongAt("only") ? "true" : undefined} aria-describedby="mapping-only-help"
+      placeholder="path=/api/*" aria-label=${t("Row conditions")} aria-invalid=${wrongAt("only") ? "true" : undefined} aria-describedby="mapping-only-help"
       onInput=${(event) => setDraft(event.target.value)} onBlur=${() => draft !== null && apply()}></textarea>
     ${wrongAt("only") && html`<p class="field-error" role="alert">${wrongAt("only")}</p>`}
-    <p class="field-help" id="mapping-only-help">${t("mapping.only: import only the rows that match every line, column=text or column!=text. * is a wildcard.")}</p>
+    <p class="field-help" id="mapping-only-help">${t("Import only the rows that match every line: column=text or column!=text. * is a wildcard, and | separates alternatives. Examples:")}
+      ${CONDITIONS.map((text) => html` <code key=${text} class="condition-example">${text}</code>`)}</p>
   </div></details>`;
 }
 

@@ -136,7 +136,7 @@ def test_conditions_select_rows(conditions, kept):
 
 
 @pytest.mark.proof
-@pytest.mark.parametrize(("condition", "message"), [("host=a", "file's columns"), ("status", "must be"), ("status=9", "None of")])
+@pytest.mark.parametrize(("condition", "message"), [("host=a", "file's columns"), ("status", "must be"), ("status=9", "none of")])
 def test_a_wrong_condition_is_named(condition, message):
     with pytest.raises(Mistake, match=message) as error:
         read("".join(combined(r.end, r) + "\n" for r in asked(1)), {"format": "combined", "time": "time", "only": [condition]})

@@ -1,10 +1,17 @@
 """Row conditions: alternatives, roles as column names, and their errors."""
 
+import json
+import pickle
+
 import pytest
 
 from simulator.importers.logs.conditions import any_of, parse_condition
 from simulator.importers.logs.mapping import parse_mapping
+from simulator.runs.told import kept
 from simulator.scenarios.mistake import Mistake
+from tests.importers.logs.reading import read
+from tests.importers.logs.test_servers import text_of
+from tests.importers.logs.written import asked, combined, haproxy, s
 
 pytestmark = pytest.mark.proof
 
@@ -45,3 +52,33 @@ def test_a_condition_lists_up_to_a_thousand_addresses():
     for texts in (addresses, [f"*{number}" for number in range(21)]):
         with pytest.raises(Mistake, match="1,000 alternatives"):
             passes(any_of("server", texts), "")
+
+
+def haproxy_log():
+    return "".join(haproxy(r).replace("app/app1", f"{'shop' if n % 4 else 'img'}/s{n % 3}") + "\n" for n, r in enumerate(asked(1)))
+
+
+@pytest.mark.parametrize("condition", ["backend=img", "$backend=img", "$backend=img/*", "backend!=shop"])
+def test_a_backend_is_selected_by_name_and_the_rest_are_not_called_outgoing(condition):
+    mapping = read(haproxy_log()).reading.mapping
+    found = read(haproxy_log(), mapping | {"only": [condition]})
+    assert len(found.start_ns) == 15
+    assert "Requests that were left out by Row conditions (mapping.only): 45." in found.reading.warnings
+
+
+@pytest.mark.parametrize(("conditions", "message"), [
+    (["backend=app"], 'none of 60 requests meets "backend=app". Values of backend include "img", "shop".'),
+    (["backend=img", "path=/v9/*"], 'none of 15 requests meets "path=/v9/*". Values of path include "/'),
+    (["host=a"], "one of the file's columns: path, server, backend, status")])
+def test_an_error_names_the_condition_and_shows_what_would_match(conditions, message):
+    with pytest.raises(Mistake, match=r"^Row conditions") as error:
+        read(haproxy_log(), read(haproxy_log()).reading.mapping | {"only": conditions})
+    assert message in str(error.value)
+
+
+def test_mixed_backends_are_named_to_the_uploader_but_not_stored():
+    nginx = text_of(lambda r, n: f"{combined(r.end, r)} {s(r.took)} 10.0.{int(r.path == '/')}.{n % 2}:80 200", 400)
+    for log, names in ((haproxy_log(), "img"), (nginx, "10.0.0.0:80, 10.0.0.1:80; 10.0.1.0:80")):
+        (warning,) = [warning for warning in read(log).reading.warnings if "backends" in warning]
+        assert names in pickle.loads(pickle.dumps(warning)).say(str)
+        assert names not in json.dumps([warning, kept(warning)])

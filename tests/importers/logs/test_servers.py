@@ -80,7 +80,7 @@ def test_a_log_without_servers_has_no_further_columns():
 def test_mixed_backends_are_reported_and_can_be_selected(write, condition):
     found = read(text_of(write))
     (warning,) = [warning for warning in found.reading.warnings if "mixes 2 backends" in warning]
-    assert "75%" in warning and condition.replace("web", "NAME") in warning and "api" not in warning
+    assert "75%" in warning and "backend=NAME" in warning and "api" not in warning
     selected = read(text_of(write), found.reading.mapping | {"only": [condition]})
     assert len(selected.start_ns) == 15 and not any("backends" in warning for warning in selected.reading.warnings)
 
