@@ -9,6 +9,7 @@ from simulator.parts.load.workload import KIND_ROW
 from simulator.systems.load_balancer.config.workload import drawn
 from simulator.systems.load_balancer.kernel.proxy_state import selects_per_request
 from simulator.systems.load_balancer.layout import OUTCOMES, TOTAL
+from simulator.systems.load_balancer.standby import is_active
 
 BLIND = ("random", "round_robin")
 """Strategies that give every server the same share of the requests, whatever becomes of them."""
@@ -34,6 +35,8 @@ def impossible(run) -> Stability | None:
     if run.acted or run.state.outcomes[TOTAL, TURNED_AWAY].any():
         return None
     if config.arrivals.law in STEADY:
+        if any(group.backup for group in config.servers):  # whether they count depends on the seed
+            return _by_the_laws(run)
         if not _latest or _latest[0] is not config:
             _latest[:] = config, _by_the_laws(run)
         return _latest[1]
@@ -56,9 +59,9 @@ def _by_the_laws(run) -> Stability | None:
 
 
 def _capacities(nodes: np.ndarray) -> np.ndarray:
-    """The capacity of each server that can get requests; of all servers if none can."""
-    enabled = nodes[nodes["disabled"] == 0] if not nodes["disabled"].all() else nodes
-    return enabled["speed"] * enabled["slots"]
+    """The capacity of each server that is not an idle backup or disabled."""
+    active = nodes[is_active(nodes)]
+    return active["speed"] * active["slots"]
 
 
 def work(run) -> float:

@@ -23,6 +23,7 @@ from simulator.systems.load_balancer.layout import OK, State
 from simulator.systems.load_balancer.offered import impossible
 from simulator.systems.load_balancer.replication_result import Measured, replication
 from simulator.systems.load_balancer.simulation import LoadBalancer
+from simulator.systems.load_balancer.standby import is_active
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,7 +110,8 @@ def _measured(run: LoadBalancer, counts: list[int], since: list[int]) -> Measure
                      counts[index.LONGEST]) if outcomes[OK] else Tail(NOTHING)
     unsuccessful = service.unanswered(outcomes[OK], sum(outcomes) - outcomes[OK], counts[index.STUCK])
     extra_attempts = since[index.ATTEMPTS:index.HEDGES + 1] if run.state.rules["several"][0] else None
+    slots = int(nodes["slots"].sum(where=is_active(nodes)) if run.state.rules["selects"][0] else nodes["slots"].sum())
     return Measured(
         span_ns, counts[index.EVENTS], since[index.SENT], outcomes, since[index.LEFT], extra_attempts,
-        since[index.BUSY] / (span_ns * int(nodes["slots"].sum())), float(span_ns * len(nodes)), unsuccessful, latencies,
+        since[index.BUSY] / (span_ns * slots), float(span_ns * len(nodes)), unsuccessful, latencies,
         account(run, run.objective, unsuccessful, latencies) if run.objective else None)

@@ -13,7 +13,7 @@ from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
 from simulator.parts.balancing.strategies import Strategy, named
 from simulator.parts.load import laws
-from simulator.systems.load_balancer import export, graceful_stop, queues, span
+from simulator.systems.load_balancer import export, graceful_stop, queues, span, standby
 from simulator.systems.load_balancer.actions import ACTIONS, BY_KIND, CLOSED_RATE, STATES, effects
 from simulator.systems.load_balancer.actions.autoscaler import EVERY_NS, Autoscaler
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests, recorded_keys
@@ -393,6 +393,6 @@ class LoadBalancer:
             "id": f"server-{index}", "state": state, "slow": slow, "speed": speed, "slots": slots,
             "queue_limit": None if limit < 0 else limit, "known_down": known_down, "queue": queued,
             "busy": slots - free, "in_flight": in_flight, "discipline": DISCIPLINES[discipline], "stops": stops,
-            "cold": warm, "episode": episode,
+            "cold": warm, "episode": episode, **standby.flags(nodes[index]),
         } for index, ((state, slow, known_down), speed, slots, limit, queued, free, discipline, stops, warm, episode,
                       in_flight) in enumerate(columns)]

@@ -13,6 +13,7 @@ from simulator.systems.load_balancer.judgement import held, served, verdict
 from simulator.systems.load_balancer.kernel import balancer_arrays
 from simulator.systems.load_balancer.layout import COUNTED, OK, OUTCOMES
 from simulator.systems.load_balancer.recorder import sent as all_sent
+from simulator.systems.load_balancer.standby import flags, is_active
 
 PERCENTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99, "p99_9": 0.999}
 
@@ -114,15 +115,16 @@ def present_ns(run) -> np.ndarray:
 
 
 def utilisation(run, present: np.ndarray | None = None) -> float:
-    """The share of all slots that were busy, servers that are down included, since the warm-up. present: present_ns(), where it is known."""
-    capacity = float(((present_ns(run) if present is None else present) * run.state.nodes["slots"]).sum())
+    """The share of active servers' slots that were busy since the warm-up, those that are down included. present: present_ns(), if known."""
+    nodes = run.state.nodes
+    capacity = float(((present_ns(run) if present is None else present) * nodes["slots"] * is_active(nodes)).sum())
     return float(run.recorder.areas[:, 1].sum()) / capacity if capacity else 0.0
 
 
 def _fairness(run) -> float | None:
     """Jain's index of the answers per unit of capacity: 1 is even, 1 / n is all on one."""
     nodes = run.state.nodes
-    capacity = present_ns(run) * nodes["slots"] * nodes["speed"]
+    capacity = present_ns(run) * nodes["slots"] * nodes["speed"] * is_active(nodes)
     share = nodes["ok"][capacity > 0] / capacity[capacity > 0]
     return float(share.sum() ** 2 / (len(share) * (share**2).sum())) if share.any() else None
 
@@ -132,5 +134,5 @@ def _servers(run, span_s: float) -> list[dict]:
     return [{
         "id": f"server-{index}", "sent": int(node["sent"]), "ok": int(node["ok"]), "failed": int(node["failed"]),
         "utilisation": busy / (time * int(node["slots"])) if time else None,
-        "mean_queue": queued / time if time else None, "max_queue": int(node["max_queue"]),
+        "mean_queue": queued / time if time else None, "max_queue": int(node["max_queue"]), **flags(node),
     } for index, (node, (queued, busy, _), time) in enumerate(zip(nodes, areas.tolist(), present.tolist(), strict=True))]

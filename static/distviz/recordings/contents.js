@@ -16,7 +16,7 @@ export function RecordingFacts({ look, rows }) {
       <${Stat} name=${t("Burstiness (CV²)")} value=${three(look.cv2)} unit=${burstiness(look.cv2)} />
       ${look.demand && html`${!told && html`<${Stat} name=${t("Mean service time")} value=${span(look.demand.mean_ms * 1e6)} />`}
         <${Stat} name=${t("Maximum service time")} value=${span(look.demand.max_ms * 1e6)} />
-        <${Stat} name=${t("Offered load (busy servers)")} value=${three((look.demand.mean_ms / 1000) * look.mean_rate_per_s)} unit=${t("on average")} />`}
+        <${Stat} name=${t("Offered load (busy workers)")} value=${three((look.demand.mean_ms / 1000) * look.mean_rate_per_s)} unit=${t("on average")} />`}
     </dl>
     <section class="panel"><h2>${t("Requests over time")}</h2><${RatePlot} rate=${look.rate} /></section>
   </div>`;

@@ -9,9 +9,9 @@ import { number, percent, three } from "../lib/format.js";
 export function Load({ config, recordings }) {
   const load = offered(config, recordings);
   if (!load) return null;
-  const { share, rate_per_s, mean_ms, capacity, slowest } = load;
+  const { share, rate_per_s, mean_ms, slowest } = load;
   const tone = share >= 1 ? "failed" : share > 0.9 || slowest > 1 ? "unknown" : "ok";
-  const why = t("{rate} requests/s × {mean} ms per request, with a total capacity equivalent to {capacity} servers.", { rate: three(rate_per_s), mean: three(mean_ms), capacity: number(capacity, 2) });
+  const why = explanation(config, { rate: three(rate_per_s), mean: three(mean_ms), capacity: three(rate_per_s / share) });
   const warning = share >= 1 ? t("The offered load exceeds the servers' capacity, so queues will keep growing for as long as this load lasts.")
     : slowest > 1 ? t("If requests were split evenly, the load on the slowest server would be {times} times its capacity.", { times: three(slowest) }) : "";
   return html`<div class="load">
@@ -22,9 +22,25 @@ export function Load({ config, recordings }) {
   </div>`;
 }
 
+function explanation(config, values) {
+  const active = activeGroups(config);
+  const count = number(active.reduce((total, group) => total + group.count, 0));
+  return active.length < config.servers.length
+    ? t("{rate} requests/s × {mean} ms per request. Capacity: {capacity} requests/s (servers: {count}, without backup and disabled ones).", { ...values, count })
+    : t("{rate} requests/s × {mean} ms per request. Capacity: {capacity} requests/s (servers: {count}).", { ...values, count });
+}
+
+/** The server groups that get requests while nothing fails: the primary ones, or else the backups. */
+function activeGroups({ servers, first_backup_only }) {
+  const enabled = (servers ?? []).filter((group) => !group.disabled);
+  const primary = enabled.filter((group) => !group.backup);
+  if (primary.length) return primary;
+  return first_backup_only ? enabled.slice(0, 1).map((group) => ({ ...group, count: 1 })) : enabled;
+}
+
 /** {share, rate_per_s, mean_ms, capacity, slowest}; null where the config does not say it. */
 export function offered(config, recordings) {
-  const groups = config.servers ?? [];
+  const groups = activeGroups(config);
   const rate_per_s = rateOf(config.arrivals, recordings);
   const mean_ms = meanOf(config.service, config.arrivals, recordings);
   const sum = (of) => groups.reduce((total, group) => total + group.count * of(group), 0);
@@ -37,7 +53,7 @@ export function offered(config, recordings) {
 
 /** How many requests a second the servers can just do; null where the config does not say it. */
 export function capacityPerS(config, recordings) {
-  const capacity = (config.servers ?? []).reduce((total, group) => total + group.count * group.speed * group.slots, 0);
+  const capacity = activeGroups(config).reduce((total, group) => total + group.count * group.speed * group.slots, 0);
   const rate = (1000 * capacity) / meanOf(config.service, config.arrivals, recordings);
   return rate > 0 && Number.isFinite(rate) ? rate : null;
 }

@@ -224,7 +224,7 @@ function loads(segment, samples) {
     const known = segment.keyframe.servers[server];
     if (!known || known.state === "removed") continue; // one added in this window counts from the next
     for (let row = 0; row < samples; row += 1) busy[server] += servers.busy[row * n + server];
-    slots[server] = known.slots * samples;
+    slots[server] = (known.backup || known.disabled) && !busy[server] ? 0 : known.slots * samples;
   }
   return { busy, slots };
 }

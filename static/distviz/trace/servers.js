@@ -10,6 +10,11 @@ export function serversAt(segment, t_ns) {
   return segment.folded.servers;
 }
 
+/** Whether a server counts as capacity only while it has work. */
+export function isStandby({ backup, disabled }) {
+  return Boolean(backup || disabled);
+}
+
 function fold(segment, changes) {
   const servers = segment.keyframe.servers.map((server) => ({ ...server }));
   for (const { at_ns, server: index, ...change } of changes) {

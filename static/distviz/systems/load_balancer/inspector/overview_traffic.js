@@ -9,6 +9,7 @@ import { strategyTitle } from "../marks/strategy.js";
 import { frontsOf } from "../pictures/front_tier.js";
 import { LaneTable } from "../../../inspector/lane_table.js";
 import { about } from "../../../inspector/about.js";
+import { isStandby } from "../../../trace/servers.js";
 
 const STANDING_OUT = 6;
 
@@ -31,8 +32,8 @@ export function Overview({ desk, node }) {
     ${lanes.map((lane, index) => frames[index] && html`<${StandingOut} key=${index} desk=${desk} lane=${lane} frame=${frames[index]} many=${lanes.length > 1} />`)}`;
 }
 
-function slotsOf({ servers }) {
-  return servers.reduce((sum, server) => sum + (server.state === "removed" ? 0 : server.slots), 0);
+function slotsOf({ servers, busy }) {
+  return servers.reduce((sum, server, index) => sum + (server.state === "removed" || (isStandby(server) && !busy[index]) ? 0 : server.slots), 0);
 }
 
 function Strategy({ lanes }) {

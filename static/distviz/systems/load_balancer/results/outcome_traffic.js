@@ -14,6 +14,7 @@ import { failures } from "./measures_traffic.js";
 import { Objective } from "../../../results/objective.js";
 import { Predictions } from "../../../results/prediction.js";
 import { ProxyChanges } from "../../../results/proxy_changes.js";
+import { isStandby } from "../../../trace/servers.js";
 import { ServerTable } from "./server_table.js";
 import { Service, isServed } from "../../../results/service.js";
 
@@ -66,7 +67,7 @@ function Numbers({ summary }) {
     </dl>`}
     <dl class="figures" aria-label=${t("Servers")}>
       <${Figure} name=${t("throughput")} value=${t("{rate}/s", { rate: three(summary.throughput_per_s) })} />
-      <${Figure} name=${t("utilisation")} value=${percent(summary.utilisation, 1)} more=${[t("mean across all slots")]} />
+      <${Figure} name=${t("utilisation")} value=${percent(summary.utilisation, 1)} more=${[summary.servers.some((server) => isStandby(server) && !server.sent) ? t("without idle backup and disabled servers") : t("mean across all slots")]} />
       <${Figure} name=${t("fairness (Jain)")} value=${number(summary.fairness, 3)} more=${[t("1 means a perfectly even load")]} />
     </dl>
   </div>`;

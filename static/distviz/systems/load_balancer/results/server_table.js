@@ -30,7 +30,7 @@ export function ServerTable({ servers }) {
           <button type="button" class="servers-sort" onClick=${() => turn(column.key)}>${column.label()}<span aria-hidden="true">${arrow(order, column.key)}</span></button>
         </th>`)}</tr></thead>
         <tbody>${(all ? rows : rows.slice(0, SHOWN)).map((server) => html`<tr key=${server.id}>
-          <th scope="row">${server.id}</th>
+          <th scope="row">${server.id}${(server.disabled || server.backup) && html` <span class="tag plain">${server.disabled ? t("disabled") : t("backup")}</span>`}</th>
           ${COLUMNS.slice(1).map((column) => html`<td key=${column.key} class="number">${column.say(server[column.key])}</td>`)}
         </tr>`)}</tbody>
       </table>
