@@ -13,15 +13,18 @@ const usesAddress = (hash) => !/uri|path/.test(hash);
 
 /** `setup`: {servers, workers, strategy} as typed. `found`: the same as fitted. `strategies`: {name: title}, null with a configuration. */
 export function CurrentSetup({ setup, found, strategies, wrong, change }) {
+  const workers = [...new Set(found?.groups?.map((group) => group.workers))].sort((a, b) => a - b);
   const count = (name, label, help) => html`<div class="field"><label for="mapping-${name}">${label}</label>
     <input class="input" id="mapping-${name}" inputmode="numeric" autocomplete="off" value=${setup[name]} aria-describedby="mapping-${name}-help"
-      placeholder=${prefilled(found?.[name], found?.[`${name}_from`])}
+      placeholder=${prefilled((name === "workers" && workers.join(t(", "))) || found?.[name], found?.[`${name}_from`])}
       aria-invalid=${wrong?.field === name ? "true" : undefined} onInput=${(event) => change({ [name]: event.target.value.trim() })} />
     ${wrong?.field === name && html`<p class="field-error" role="alert">${wrong.message}</p>`}
     <p class="field-help" id="mapping-${name}-help">${help}</p></div>`;
   const guess = !setup.strategy && strategies?.[found?.strategy];
   return html`${count("servers", t("Current number of servers"), t("Used to separate service time from queueing time."))}
-    ${count("workers", t("Workers per server"), t("How many requests one server processes concurrently: its worker processes or threads."))}
+    ${count("workers", t("Workers per server"), workers.length > 1
+      ? t("Your servers differ. A number entered here applies to all of them; the scenario has a setting for each group.")
+      : t("How many requests one server processes concurrently: its worker processes or threads."))}
     ${strategies && html`<div class="field"><label for="mapping-strategy">${t("Current strategy")}</label>
       <select class="select" id="mapping-strategy" onChange=${(event) => change({ strategy: event.target.value })}>
         <option value="" selected=${!setup.strategy}>${prefilled(guess, found?.strategy_from)}</option>

@@ -1,6 +1,7 @@
 // The status line above every view: the state at the cursor and one suggested next step.
 
 import { computed, html, useMemo } from "../lib/html.js";
+import { moment } from "../lib/format.js";
 import { sentences } from "../lib/status.js";
 import { t, tn } from "../lib/text.js";
 import { barred } from "./actions.js";
@@ -28,7 +29,14 @@ export function VerdictStrip({ desk, acting }) {
 /** At the very end of a comparison, its conclusion replaces the momentary status. */
 function statusOrConclusion(desk, lanes, t_ns) {
   const status = statusAt(lanes, t_ns, desk);
-  return (lanes.length > 1 && !status?.loading && t_ns >= desk.duration_ns && concluded(lanes, desk)) || status;
+  return (lanes.length > 1 && !status?.loading && t_ns >= desk.duration_ns && concluded(lanes, desk)) || besideResults(desk, lanes, t_ns, status);
+}
+
+/** A healthy moment is not shown above the results of a run that went wrong. */
+function besideResults(desk, lanes, t_ns, status) {
+  const wentWrong = ({ run: { summary } }) => summary && ((summary.served ?? summary.stable) === false || summary.objective?.met === false || summary.breaches?.length > 0);
+  if (status?.tone !== "ok" || desk.tab.value !== "results" || !lanes.some(wentWrong)) return status;
+  return { ...status, tone: "", more: "", words: t("The results cover the whole run. Playback is at {time}.", { time: moment(t_ns, desk.duration_ns) }) };
 }
 
 /** In order of preference: an explanation, an alternative to compare, a remedy for the fault, a fault to inject. */
