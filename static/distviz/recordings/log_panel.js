@@ -11,11 +11,13 @@ import { Reading } from "./reading.js";
 export function LogPanel({ log: { file, look }, ...form }) {
   const { wrong, busy, preview } = form;
   if (!look) return wrong?.field.startsWith("mapping") && !busy && html`<${Question} wrong=${wrong} answer=${(mapping) => preview({ mapping })} />`;
-  return html`<div class="import-grid">
-    <${MappingForm} key=${file.name} look=${look} file=${file} ...${form} />
+  return html`<div class="import-grid log-preview">
     <div class="stack" aria-live="polite">
       <${Doubts} warnings=${look.warnings.filter((sentence) => sentence !== look.reading?.work)} refused=${look.refused} refused_total=${look.refused_total} />
       <${Reading} reading=${look.reading} warned />
+    </div>
+    <${MappingForm} key=${file.name} look=${look} file=${file} ...${form} />
+    <div class="stack">
       <${RecordingFacts} look=${look} rows=${look.rows} />
       <${FirstRows} look=${look} />
     </div>

@@ -2,6 +2,7 @@
 
 import { number, span } from "../lib/format.js";
 import { html } from "../lib/html.js";
+import { same } from "../lib/schema.js";
 import { t } from "../lib/text.js";
 
 const time = (ms) => span(ms * 1e6);
@@ -12,14 +13,14 @@ const FIGURES = [
 export function Predictions({ lanes }) {
   const rows = lanes.flatMap(({ run, title }) => (run.summary?.prediction ? [{ id: run.id, title, ...run.summary.prediction }] : []));
   if (rows.length === 0) return null;
-  const { logged } = rows[0];
+  const logged = rows.every((row) => same(row.logged, rows[0].logged)) && rows[0].logged; // lanes may replay different logs
   const notes = byLanes(rows.map((row) => [row.title, row.p50_ms ? row.notes : [row.sentence]]));
   return html`<section class="panel prediction" aria-label=${t("Prediction for the real system")}>
     <h2>${t("Prediction for the real system")}</h2>
     <p class="field-help">${t("Estimated from several replays of the log. The intervals include the uncertainty of the fit.")}</p>
-    ${logged && html`<div class="prediction-lane">
-      <p><b>${t("In the log")}</b></p>
-      <dl>${FIGURES.map(([key, name, say]) => html`<div key=${key}>${key in logged && html`<dt>${name()}</dt><dd>${say(logged[key])}</dd>`}</div>`)}</dl>
+    ${logged && html`<div class="prediction-lane logged">
+      <p><b>${t("In the log")}</b><span>${t("successful requests")}</span></p>
+      <dl>${FIGURES.map(([key, name, say]) => key in logged && html`<div key=${key}><dt>${name()}</dt><dd>${say(logged[key])}</dd></div>`)}</dl>
     </div>`}
     ${rows.map((row) => html`<div class="prediction-lane" key=${row.id}>
       <p><b>${lanes.length > 1 ? row.title : t("Predicted")}</b>

@@ -117,6 +117,12 @@ function keepDraft(form, key) {
   });
 }
 
+/** Makes a link to a comparison or an experiment start from the form's unsaved changes. */
+function carryChanges(link, form) {
+  sessionStorage.setItem(DRAFT, JSON.stringify(ownStory(inOrder(form.document.value), form.base.value)));
+  link.search = `${link.search.replace("&draft=1", "")}${unchanged(form) ? "" : "&draft=1"}`;
+}
+
 export function start(root, data) {
   const form = new FormState({
     root: data.system.schema, document: whole(data.scenario.document, data.system), recordings: data.recordings,
@@ -132,6 +138,7 @@ export function start(root, data) {
     event.preventDefault(); // it runs what the form below holds
     place.querySelector("form").requestSubmit();
   });
+  for (const link of root.querySelectorAll(".next-steps a")) link.addEventListener("click", () => carryChanges(link, form));
   effect(() => drawSketches(root, [{
     ...data.scenario, ...form.document.value, key: data.scenario.key, kernel: data.system.kernel, nodes: formOf(data.system).cast(form.get("config"), data.scenario.nodes),
   }]));

@@ -1,0 +1,54 @@
+"""The import page and the imported scenario lead from a mixed log to a prediction, also on a phone."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import run_id, wait_until_done
+from tests.browser.test_config_to_changes import WIDTH, choose
+from tests.web.proxy_files import HAPROXY, TWO_UPSTREAMS, access_log
+
+pytestmark = pytest.mark.proof
+
+
+def top(locator) -> float:
+    return locator.bounding_box()["y"]
+
+
+def test_on_a_phone_the_calibration_comes_first_and_row_conditions_have_examples(page):
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.goto("/recordings/")
+    choose(page, "access.log", access_log())
+    button = page.get_by_role("button", name="Import", exact=True)
+    assert top(page.locator(".calibration")) < top(button) < top(page.get_by_role("region", name="First rows"))
+    page.locator("summary", has_text="Row conditions").click()
+    expect(page.locator("#mapping-only-help")).to_contain_text("path=/api/*")
+    assert page.evaluate(WIDTH) == 390
+
+
+def test_next_steps_come_before_deleting_and_keep_unsaved_changes(page):
+    page.goto("/recordings/")
+    choose(page, "haproxy.cfg", HAPROXY.encode())
+    page.get_by_role("button", name="Create a scenario").click()
+    steps = page.get_by_role("navigation", name="Next steps")
+    expect(steps.get_by_role("link")).to_have_text(["Compare strategies", "How many servers are needed?"])
+    assert top(steps) < top(page.get_by_role("button", name="Delete this scenario"))
+    page.locator("#field-seed").fill("77")
+    steps.get_by_role("link", name="Compare strategies").click()
+    expect(page.locator("#field-seed")).to_have_value("77")
+
+
+def test_the_logged_latencies_line_up_with_the_prediction(page):
+    page.goto("/recordings/")
+    choose(page, "access.log", access_log())
+    choose(page, "nginx.conf", TWO_UPSTREAMS.encode())
+    page.get_by_label("Upstream", exact=True).select_option("shop")
+    page.get_by_role("button", name="Import", exact=True).click()
+    page.locator(".setup-bar").get_by_role("button", name="Run", exact=True).click()
+    page.wait_for_url(re.compile("/runs/"))
+    wait_until_done(page, f"/api/runs/{run_id(page)}/")
+    page.get_by_role("tab", name="Results").click()
+    expect(page.locator(".prediction-lane.logged dt")).to_have_text(["p50", "p99", "mean"])
+    lefts = [name.bounding_box()["x"] for name in page.locator(".prediction-lane dt").all()]
+    assert lefts[:3] == lefts[3:6]
