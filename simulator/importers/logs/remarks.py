@@ -23,6 +23,8 @@ _TICKS = {60 * S: N_("whole minutes"), S: N_("whole seconds"), 100 * MS: N_("ten
 _FEW = 20
 _SAMPLE = 100_000
 
+EXCLUDED = N_("Requests that were left out by Row conditions (mapping.only): {count:,}.")
+
 
 def no_requests(refused: Sequence[tuple[int, Phrase]], count: int = 0) -> Mistake:
     """The error for a log without a valid row. `refused` holds the first of `count` rejected rows, with reasons."""
@@ -120,8 +122,7 @@ def _length_guess(duration: Column | None, mapping: Mapping, unit: str) -> Phras
 
 
 def _left_out(skipped: int, excluded: int) -> list[Phrase]:
-    sentences = (N_("Lines that were left out because they are not separate requests: {count:,}."),
-                 N_("Requests that were left out by Row conditions (mapping.only): {count:,}."))
+    sentences = (N_("Lines that were left out because they are not separate requests: {count:,}."), EXCLUDED)
     return [Phrase(sentence, count=count) for sentence, count in zip(sentences, (skipped, excluded), strict=True) if count]
 
 

@@ -6,6 +6,7 @@ from simulator.engine.words import N_
 from simulator.importers.logs.conditions import MAX_ALTERNATIVES, any_of, is_backend_and_server, parse_condition
 from simulator.importers.logs.layout import column_indices, cutter, first_rows
 from simulator.importers.logs.mapping import Mapping
+from simulator.importers.logs.remarks import EXCLUDED
 from simulator.scenarios.mistake import Phrase
 from simulator.scenarios.recordings.current import CurrentSetup
 from simulator.scenarios.recordings.recording import Recording
@@ -53,4 +54,4 @@ def as_asked(recording: Recording, asked: Mapping, used: Mapping) -> Recording:
 
 
 def _counts_excluded(warning: object) -> bool:
-    return isinstance(warning, Phrase) and "mapping.only" in warning.template and "left out" in warning.template
+    return isinstance(warning, Phrase) and warning.template == EXCLUDED
