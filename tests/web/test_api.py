@@ -111,7 +111,8 @@ def test_a_branch_shares_the_past(visitor, run_of):
     past = [visitor.get(f"/api/runs/{branch['id']}/segments/{number}/").content for number in range(50)]
     refused = visitor.delete(f"/api/runs/{run.pk}/")
     assert refused.status_code == 409 and refused.json() == {"field": "confirm", "error": (
-        "Branches: 1. They will be kept, but will no longer link to their parent run. Confirm to continue.")}
+        "Branches: 1. They will be kept, but will no longer link to their parent run. Confirm to continue."),
+        "hint": "To confirm, repeat the request with ?confirm=true."}
     assert visitor.delete(f"/api/runs/{run.pk}/?confirm=true").status_code == 204
     assert [visitor.get(f"/api/runs/{branch['id']}/segments/{number}/").content for number in range(50)] == past
 

@@ -19,6 +19,9 @@ logger = logging.getLogger(__name__)
 def answer(exception: Exception, context: dict) -> Response | None:
     """DRF's EXCEPTION_HANDLER. None (a 500 page, logged) for what is our own mistake."""
     set_rollback()
+    if isinstance(exception, Mistake) and exception.field == "confirm":  # pages show `error` in a dialog, so the hint is separate
+        hint = _("To confirm, repeat the request with ?confirm=true.")
+        return Response({"error": exception.say(_), "field": exception.field, "hint": hint}, status=exception.status)
     if isinstance(exception, Mistake):
         return said(exception.status, exception.say(_), exception.field)
     if isinstance(exception, Forbidden):

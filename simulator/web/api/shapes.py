@@ -16,6 +16,7 @@ class Error(s.Serializer):
 
     error = s.CharField(help_text=N_("A one-sentence message."))
     field = s.CharField(allow_blank=True, help_text=N_("Dotted path of the invalid field, or empty."))
+    hint = s.CharField(required=False, help_text=N_("How to proceed. Present only if the field is confirm."))
 
 
 class Document(s.DictField):
