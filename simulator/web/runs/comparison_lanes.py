@@ -16,7 +16,16 @@ def proposed(document: dict, system: dict) -> list[dict]:
     A system without such a choice varies its first option that is one of some words: the protocol's variant,
     say, or the bug. The scenario's own choice comes first, the others in the schema's order.
     """
-    return service.parsed(document).lanes(language()) or _first_choice(document, system)
+    return _suggested(document) or _first_choice(document, system)
+
+
+def _suggested(document: dict) -> list[dict]:
+    """The scenario's lanes. A scenario allows longer titles than a comparison."""
+    return [lane | {"title": _shortened(lane["title"])} for lane in service.parsed(document).lanes(language())]
+
+
+def _shortened(title: str) -> str:
+    return title if len(title) <= TITLE_AT_MOST else f"{title[:TITLE_AT_MOST - 1].rstrip()}…"
 
 
 def _first_choice(document: dict, system: dict) -> list[dict]:
@@ -43,7 +52,7 @@ def trial(run: Run, system: dict, who: Who) -> dict | None:
     document = run.document
     known = run.scenario is not None and can_see(who, run.scenario)
     unchanged = known and _but_seed(run.scenario.document) == _but_seed(document)
-    suggested = service.parsed(document).lanes(language())
+    suggested = _suggested(document)
     lanes = service.redact({"lanes": suggested or _first_choice(document, system)}, run, who)
     return {"scenario": run.scenario.key if unchanged else None, "document": service.redacted_document(run, who),
             **lanes, "suggested": bool(suggested)}
@@ -66,6 +75,7 @@ def _varied(name: str, own: dict, node: dict, schema: dict) -> list[dict]:
         variant = resolved(choice, schema)
         value = variant["properties"]["name"]["const"]
         chosen = value == own.get("name")
-        lanes.append((not chosen, {"title": variant.get("title", value), "config": {name: own if chosen else {"name": value}}}))
+        lanes.append((not chosen, {"title": _shortened(variant.get("title", value)),
+                                   "config": {name: own if chosen else {"name": value}}}))
     lanes.sort(key=lambda lane: lane[0])
     return [lane for _order, lane in lanes][:LANES_AT_MOST]

@@ -14,18 +14,36 @@ import { ObjectiveFields, sloProblems } from "./objective.js";
 import { FRAME, frameProblems, whole } from "./scenario_document.js";
 
 const LEAST = 2;
+const MAX_TITLE = 100;
 
 /** A lane's title from what it does differently: "Power of two", "Random, 34 servers". */
-function titleOf(lane, system, base) {
-  const parts = lane.differs.flatMap((key) => {
+function titleOf(lane, system, shared, base) {
+  const differing = lane.differs.filter((key) => !same(lane.config[key], shared[key]));
+  const parts = (differing.length > 0 ? differing : lane.differs).flatMap((key) => {
     const { node } = unwrap(system.schema.properties[key], system.schema);
     const both = union(node, system.schema);
+    const edited = both ? [] : editsOf(node, system.schema, shared[key], lane.config[key]);
+    if (edited.length > 0) return edited;
     if (!both) return [`${node.title}: ${said(node, system.schema, lane.config[key])}`];
     const choice = chosen(both, lane.config[key]);
     const options = changes(choice.node, system.schema, complete(choice.node, system.schema, {}), lane.config[key], "");
     return [[choiceTitle(choice), ...options.map((option) => `${option.titles.at(-1)} ${said(option.node, system.schema, option.after)}`)].join(t(", "))];
   });
-  return parts.join(t("; ")) || base;
+  const letters = [...(parts.join(t("; ")) || base)];
+  return letters.length > MAX_TITLE ? `${letters.slice(0, MAX_TITLE - 1).join("").trimEnd()}…` : letters.join("");
+}
+
+/** Only the changed fields of a group of options, or of each group in a list: "Servers 2: Count 4". Empty for other changes. */
+function editsOf(node, root, before, after) {
+  const edits = (title, item, old, now) => {
+    const found = changes(item, root, old, now, "")
+      .map((one) => [one.titles.at(-1), said(one.node, root, one.after)].filter(Boolean).join(" "));
+    return found.length > 0 ? [`${title}: ${found.join(t(", "))}`] : [];
+  };
+  if (node.properties) return edits(node.title, node, before, after);
+  if (!node.items || !unwrap(node.items, root).node.properties || !after || before?.length !== after.length) return [];
+  const name = (index) => (after.length > 1 ? `${node.title} ${index + 1}` : node.title);
+  return after.flatMap((item, index) => edits(name(index), node.items, before[index], item));
 }
 
 function lanesFrom(proposal, document, system) {
@@ -48,7 +66,8 @@ function NewComparison({ data, form }) {
   const { task, refusal, attempt } = useAttempt(form);
   const { lanes } = form.document.value;
   const setLanes = (next) => form.set("lanes", next);
-  const add = () => setLanes([...lanes, { ...lanes.at(-1), title: "", own: false }]);
+  const template = form.get("proxy") ? lanes[0] : lanes.at(-1); // the first lane has the proxy's current strategy
+  const add = () => setLanes([...lanes, { ...template, title: "", own: false }]);
   const submit = (event) => {
     event.preventDefault();
     attempt(t("Starting the comparison"), async ({ signal }) => {
@@ -78,14 +97,14 @@ function NewComparison({ data, form }) {
 
 function Lane({ form, system, lane, index, remove }) {
   const path = `lanes.${index}`;
-  const title = lane.own ? lane.title : titleOf(lane, system, t("Lane {number}", { number: index + 1 }));
+  const title = lane.own ? lane.title : titleOf(lane, system, form.get("config"), t("Lane {number}", { number: index + 1 }));
   const rest = Object.keys(system.schema.properties).filter((key) => !lane.differs.includes(key));
   const differ = (event) => form.set(`${path}.differs`, [...lane.differs, event.target.value]);
   const shared = form.get("config");
   const agree = (key) => form.set(path, { ...lane, differs: lane.differs.filter((other) => other !== key), config: { ...lane.config, ...Object.fromEntries(withDrawn(key, system, lane, shared).map((each) => [each, shared[each]])) } });
   return html`<section class="lane lane-${index + 1}" aria-label=${t("Lane {number}", { number: index + 1 })} data-path=${path}>
     <div class="lane-head">
-      <input class="input lane-name" id="field-lanes-${index}-title" aria-label=${t("Title of lane {number}", { number: index + 1 })} maxlength="100" value=${title}
+      <input class="input lane-name" id="field-lanes-${index}-title" aria-label=${t("Title of lane {number}", { number: index + 1 })} maxlength=${MAX_TITLE} value=${title}
         onInput=${(event) => form.set(path, { ...lane, title: event.target.value, own: event.target.value !== "" })} />
       ${remove && html`<button type="button" class="button quiet icon" onClick=${remove} aria-label=${t("Remove lane {number}", { number: index + 1 })}>${icon("close")}</button>`}
     </div>
@@ -106,7 +125,7 @@ function asked({ lanes, ...document }, { system, scenario, document: saved }) {
   return {
     ...(scenario && same(rest, known) ? { scenario: scenario.key } : { document: rest }),
     lanes: lanes.map((lane, index) => ({
-      title: (lane.own && lane.title) || titleOf(lane, system, t("Lane {number}", { number: index + 1 })),
+      title: (lane.own && lane.title) || titleOf(lane, system, document.config, t("Lane {number}", { number: index + 1 })),
       config: Object.fromEntries(lane.differs.flatMap((key) => withDrawn(key, system, lane, document.config))
         .map((key) => [key, effective(system.schema.properties[key], system.schema, lane.config[key])])),
     })),
