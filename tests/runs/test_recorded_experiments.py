@@ -41,15 +41,16 @@ def test_each_seed_resamples_a_day_that_a_run_replays(recording, who, experiment
     assert run.summary["sent"] == cell.records[1]["sent"]
     assert run.summary["latency_ms"]["mean"] == pytest.approx(cell.records[1]["mean_ms"])
     said = service.experiment_json(experiment, who)["assumptions"]
-    assert any("Each seed generates a new day" in line for line in said)
-    assert any("The intervals cover 95 % of the resampled days" in line for line in said)
+    assert any("Each seed generates new traffic" in line for line in said)
+    assert any("The intervals cover 95 % of the resampled recordings" in line for line in said)
+    assert not any("day" in line.lower() for line in said), "a log may be minutes long"
 
 
 def test_recording_is_replayed_exactly_without_resampling(recording, who, experiment_steps):
     experiment = computed(recording, who, experiment_steps, config={"arrivals": {"resampled": False}, "strategy": {"name": "round_robin"}})
     cell = experiment.cells.get()
     assert [record["sent"] for record in cell.records] == [600, 600] and cell.facts["latency_ms"]["mean"]["half"] == 0
-    assert any("do not apply to other days" in assumption for assumption in service.experiment_json(experiment, who)["assumptions"])
+    assert any("do not apply to other periods" in assumption for assumption in service.experiment_json(experiment, who)["assumptions"])
 
 
 def test_a_run_replays_exactly(recording, who):

@@ -12,12 +12,12 @@ from simulator.scenarios.recordings.variation import replays_service_times
 
 SEEDS_ALIKE = N_("For each seed, all configurations get the same arrivals and service times (common random numbers).")
 INTERVALS = N_("Intervals are 95 % confidence intervals (Student's t) over independent seeds.")
-ANOTHER_DAY = N_("Each seed generates a new day of traffic by resampling blocks of the recording (block bootstrap). Each block stays "
-                 "near its original time of day. The number of blocks is twice the cube root of the request count. Daily volume varies "
-                 "by up to 10 % in either direction.")
-TOMORROW = N_("The intervals cover 95 % of the resampled days (Student's t). More seeds barely narrow them, because only one day was "
-              "recorded. Results for a weekday do not apply to a Sunday.")
-SAME_DAY = N_("Every seed replays the recording unchanged, so the intervals do not apply to other days.")
+ANOTHER_DAY = N_("Each seed generates new traffic by resampling blocks of the recording (block bootstrap). Each block stays near its "
+                 "original position. The number of blocks is twice the cube root of the request count. The total volume varies by up "
+                 "to 10 % in either direction.")
+TOMORROW = N_("The intervals cover 95 % of the resampled recordings (Student's t). More seeds barely narrow them, because all seeds "
+              "draw on the same recording. The results apply only to periods with traffic like the recorded one.")
+SAME_DAY = N_("Every seed replays the recording unchanged, so the intervals do not apply to other periods.")
 FITTED = N_("If the service times were estimated from the log, each seed also varies them within the uncertainty of that fit, and half of "
             "the seeds use any rival explanations of the log. The intervals include this uncertainty, which more seeds do not reduce.")
 PERCENTILES = N_("Percentiles are computed from the pooled requests of all seeds and are accurate to 0.2 %. Their intervals come from "
