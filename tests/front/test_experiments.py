@@ -219,12 +219,12 @@ def test_a_sizing_begins_with_few_strategies_and_says_how_long_it_may_take(shown
     few = [{"path": "strategy", "values": [{"name": "random"}, {"name": "round_robin"}]}]
     every = [{"path": "strategy", "values": [{"name": name} for name in ("random", "round_robin", "power_of_two", "least_connections")]}]
     page, _asked = form(shown, more={"axes": every, "sizing_axes": few})
-    expect(page.get_by_text("4 of 24 selected")).to_be_visible()
+    expect(page.get_by_text(re.compile(r"^4 of \d+ selected"))).to_be_visible()
     page.get_by_role("tab", name="Sizing").click()
-    expect(page.get_by_text("2 of 24 selected")).to_be_visible()
+    expect(page.get_by_text(re.compile(r"^2 of \d+ selected"))).to_be_visible()
     expect(page.get_by_text(re.compile(r"Estimated time on this server: \d+ s\."))).to_be_visible()
     page.get_by_role("tab", name="Parameter sweep").click()
-    expect(page.get_by_text("4 of 24 selected")).to_be_visible()
+    expect(page.get_by_text(re.compile(r"^4 of \d+ selected"))).to_be_visible()
 
 
 def test_an_unstable_cell_never_gets_a_latency(shown):

@@ -4,7 +4,7 @@ import pytest
 
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.experiments import sizing
-from simulator.scenarios.experiments.server_groups import main_group
+from simulator.scenarios.experiments.server_groups import main_group, pool_size
 
 pytestmark = pytest.mark.proof
 
@@ -25,3 +25,20 @@ def test_the_largest_active_group_is_sized_and_the_total_is_reported():
 def test_a_single_active_group_needs_no_total():
     document = pool({"count": 2, "backup": True}, {"count": 3})
     assert sizing.sentence(document, PLAN, [{"at": [], "servers": 4, "over": True}]).endswith(" is 4.")
+
+
+def test_the_total_follows_an_axis_that_varies_another_group():
+    plan = PLAN | {"axes": [{"path": "servers.0.count", "values": [1, 5]}]}
+    assert pool_size(pool({"count": 2}, {"count": 3}), plan, [1], 4) == {"group": 2, "total": 9, "today": 5}
+
+
+@pytest.mark.parametrize(("servers", "probed", "undecided", "text"), [
+    (4, 3, False, "4 is enough; 3 is not."),
+    (4, 3, True, "4 is enough; the result for 3 is inconclusive."),
+    (None, 9, False, "Even the maximum of 9 is not enough."),
+    (None, 9, True, "No tested value was shown to meet the SLO; the result for 9 is inconclusive."),
+])
+def test_an_inconclusive_count_is_not_called_insufficient(servers, probed, undecided, text):
+    size = {"at": [], "servers": servers, "over": True, "probes": [{"servers": probed, "holds": False, "undecided": undecided}]}
+    assert sizing.said(PLAN, size) == text
+    assert ("inconclusive" in sizing.sentence(pool({"count": 2}, {"count": 3}), PLAN, [size])) == (undecided and servers is None)

@@ -193,7 +193,7 @@ def test_a_comparison_ends_with_predictions_and_the_lines_to_change(visitor):
 @pytest.mark.proof
 def test_experiments_and_their_reports_end_with_the_lines_to_change(visitor):
     key = with_log(visitor, HAPROXY)["scenario"]
-    strategies = [{"name": "smooth_weighted_round_robin"}, {"name": "least_work_left"}, {"name": "least_connections"}]
+    strategies = [{"name": "smooth_weighted_round_robin"}, {"name": "least_work_left"}, {"name": "haproxy_leastconn"}]
     grid, report = experiment(visitor, {"scenario": key, "seeds": 3, "axes": [{"path": "strategy", "values": strategies}]})
     assert "balance leastconn" in added(grid["changes"][0]) and grid["changes"][0]["text"] in report
     sizing, report = experiment(visitor, {"scenario": key, "kind": "sizing", "seeds": 5, "sizing": {"low": 4, "high": 16, "below_ms": 650}})

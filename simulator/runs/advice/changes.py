@@ -11,6 +11,7 @@ from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import verdicts
 from simulator.scenarios.experiments.axes import name_of
 from simulator.scenarios.experiments.plan import cell_document, load_axis
+from simulator.scenarios.experiments.server_groups import pool_size, pool_title
 
 MAX_CHOICES, MAX_CANDIDATES = 8, 40
 """How many of an experiment's configurations are offered, and among how many of the best."""
@@ -31,14 +32,16 @@ def comparison_changes(lanes: Sequence[tuple[str, Mapping[str, object] | None]])
         served = bool(summary.get("stable") and summary.get("served", True))
         suitable = served and p99 is not None and (not isinstance(objective, dict) or bool(objective["met"]))
         ranked.append(((not suitable, not served, p99 or 0.0, lane), {"title": title, "lane": lane, "suitable": suitable, **changes}))
-    return [choice for _rank, choice in sorted(ranked, key=lambda entry: entry[0])]
+    return _applicable_first([choice for _rank, choice in sorted(ranked, key=lambda entry: entry[0])])
+
+
+def _applicable_first(choices: Sequence[Choice]) -> list[Choice]:
+    """A result counts only if the lines reproduce it: suitable and exact choices come first, those without any lines last."""
+    return sorted(choices, key=lambda choice: (not (choice["suitable"] and choice["exact"]), not (choice["edits"] or choice["exact"])))
 
 
 def experiment_changes(row: Experiment, document: ScenarioDocument, answer: Mapping[str, object] | None) -> list[Choice]:
-    """The best configurations of a finished experiment, best first. Empty without a proxy configuration.
-
-    Those that the proxy cannot express at all, such as a strategy that it lacks, come last.
-    """
+    """The best configurations of a finished experiment, best first. Empty without a proxy configuration."""
     if document.proxy is None or row.unfinished or not answer:
         return []
     sizes = answer.get("sizes")
@@ -49,7 +52,7 @@ def experiment_changes(row: Experiment, document: ScenarioDocument, answer: Mapp
         changes = proxies.lines_to_change(wanted, wanted.config)
         if changes is not None:
             found.append({"title": _title(row, document, cell), "cell": cell.number, "suitable": suitable, **changes.document(said)})
-    return sorted(found, key=lambda choice: not (choice["edits"] or choice["exact"]))[:MAX_CHOICES]
+    return _applicable_first(found)[:MAX_CHOICES]
 
 
 def _sized(row: Experiment, sizes: list[dict[str, object]]) -> list[tuple[ExperimentCell, bool]]:
@@ -89,5 +92,7 @@ def _names(row: Experiment, document: ScenarioDocument, cell: ExperimentCell) ->
     for number, (axis, index) in enumerate(zip(row.plan["axes"], cell.at, strict=True)):
         if number != load:
             yield said(name_of(document, axis["path"], axis["values"][index]))
-    if cell.servers is not None and not row.plan["sizing"].get("largest"):
+    if pool := pool_size(document, row.plan, cell.at, cell.servers):
+        yield said(pool_title(pool, cell.servers))
+    elif cell.servers is not None and not row.plan["sizing"].get("largest"):
         yield ngettext("{count} server", "{count} servers", cell.servers).format(count=cell.servers)

@@ -9,18 +9,21 @@ from simulator.engine.clock import MS, S
 from simulator.judges.objective import Objective
 from simulator.judges.tail import Tail, unpacked
 from simulator.runs.experiments import speed
+from simulator.runs.experiments.proxy_strategies import proxy_axis
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.told import told
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import findings, replication, verdicts
 from simulator.scenarios.experiments.assumptions import assumptions
-from simulator.scenarios.experiments.axes import unit_of
+from simulator.scenarios.experiments.axes import unit_of, value_at
 from simulator.scenarios.experiments.cell import LATENCIES, RATES
 from simulator.scenarios.experiments.cell import facts as cell_facts
+from simulator.scenarios.experiments.current import is_current_strategy
 from simulator.scenarios.experiments.headlines import MEASURES
 from simulator.scenarios.experiments.proposal import shortlisted, strategy_axes
 from simulator.scenarios.experiments.results import Axis, AxisOption
+from simulator.scenarios.experiments.server_groups import pool_size
 from simulator.scenarios.mistake import Phrase
 
 CELL_FIELDS = (*RATES, "outcomes", "extras", "requests", "worst")
@@ -34,7 +37,12 @@ class LatencyExperiment:
     """The ExperimentKind of systems that serve a load."""
 
     def default_axes(self, document: ScenarioDocument, options: Sequence[AxisOption]) -> tuple[list[Axis], list[Axis]]:
-        """All strategies for a grid on the traffic kernel; a shortlist for sizings and other kernels, which take longer."""
+        """All strategies for a grid on the traffic kernel; a shortlist for sizings and other kernels, which take longer.
+
+        A scenario from a proxy configuration gets only the strategies of that product.
+        """
+        if own := proxy_axis(document):
+            return [own], [own]
         axes = strategy_axes(options)
         shortlist = shortlisted(document, axes)
         return axes if document.facts.kernel == "traffic" else shortlist, shortlist
@@ -78,8 +86,9 @@ class LatencyExperiment:
         return unit_of(document, path)
 
     def value_fields(self, document: ScenarioDocument, path: str, value: JsonValue) -> dict[str, object]:
-        """No additional fields."""
-        return {}
+        """Marks the strategy of a proxy configuration and the load of its scenario."""
+        is_current_load = document.proxy is not None and document.facts.is_load(path) and value == value_at(document, path)
+        return {"current": True} if is_current_load or is_current_strategy(document, path, value) else {}
 
     def cell_fields(self, row: Experiment, document: ScenarioDocument, cell: ExperimentCell) -> dict[str, object]:
         """Verdicts, latencies and rates; null before the first seed."""
@@ -87,6 +96,7 @@ class LatencyExperiment:
         service, result = verdicts.served(cell.facts, slo), verdicts.check_slo(cell.facts, slo)
         return {
             "servers": cell.servers,
+            **({"pool": pool} if (pool := pool_size(document, row.plan, cell.at, cell.servers)) else {}),
             "stable": facts.get("stable"),
             "unstable": facts["unstable"],
             "stability": told(facts["stability"]) if facts.get("stability") else None,

@@ -27,6 +27,7 @@ from simulator.scenarios.experiments.axes import label_of, title_of
 from simulator.scenarios.experiments.cell import estimate
 from simulator.scenarios.experiments.plan import cell_document, load_axis, needs_pilot
 from simulator.scenarios.experiments.prediction_interval import widened, widening
+from simulator.scenarios.experiments.server_groups import pool_size
 
 PARTLY = 100
 """An Experiment of more Cells is summed up only once it is over: to do so takes a moment."""
@@ -126,8 +127,10 @@ def _answer(row: Experiment) -> tuple | None:
 def _sized(row: Experiment, document: ScenarioDocument) -> dict:
     known = probes(row)
     found = sizing.sizes(row.plan, known)
-    rows = [{**size, "said": sizing.said(row.plan, size).say(gettext), "probes": [_probe(one, known[tuple(size["at"])], row) for one in size["probes"]]}
-            for size in found]
+    pools = [pool_size(document, row.plan, size["at"], size["servers"]) for size in found]
+    rows = [{**size, **({"pool": pool} if pool else {}), "said": sizing.said(row.plan, size, pool).say(gettext),
+             "probes": [_probe(one, known[tuple(size["at"])], row) for one in size["probes"]]}
+            for size, pool in zip(found, pools, strict=True)]
     return {"sizes": rows, "sentence": sizing.sentence(document, row.plan, found).say(gettext)}
 
 

@@ -11,6 +11,7 @@ from math import inf, prod
 from simulator.engine.words import N_
 from simulator.scenarios.checked import tidied
 from simulator.scenarios.document import ScenarioDocument, configured, merged, parse
+from simulator.scenarios.experiments.current import is_current_strategy
 from simulator.scenarios.experiments.design import design_of
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.wants import chosen, followed, schema_of
@@ -202,6 +203,8 @@ def label_of(document: ScenarioDocument, path: str, value) -> Phrase:
     differing = {name: inner for name, inner in value.items()
                  if name not in ("name", "law") and inner != schema.get("properties", {}).get(name, {}).get("default")}
     title = Phrase(schema.get("title") or path)
+    if is_current_strategy(document, path, value):
+        return Phrase(N_("{title} (current)"), title=title)
     if not differing:
         return title
     options = ", ".join(f"{name} {json.dumps(inner)}" for name, inner in differing.items())

@@ -4,7 +4,8 @@ from collections.abc import Callable, Sequence
 
 from simulator.engine.words import N_
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.experiments.axes import amount, name_of
+from simulator.scenarios.experiments.axes import amount, name_of, value_at
+from simulator.scenarios.experiments.current import is_current_strategy
 from simulator.scenarios.experiments.results import LatencyAnswer, LatencyCell, LatencyFacts, LatencyMetric, LatencyPoint, LoadLimit, Plan
 from simulator.scenarios.mistake import Phrase
 
@@ -46,13 +47,23 @@ WINS = N_("{name} has a significantly lower {measure} than all others at {count}
 SHARED_WINS = N_("{names} each have a significantly lower {measure} than all others at {count} of {points} points.")
 NO_WINS = N_("No configuration has a significantly lower {measure} than all others at any of the {points} points.")
 
+TODAY, OWN_LOAD = N_("today's load"), N_("the scenario's load")
+NEAREST_LOAD = N_("{load} (the tested load nearest to the scenario's)")
+BEATS_CURRENT = N_("At {load}, {name} has a significantly lower {measure} than {current}: {best} against {baseline}.")
+ALSO_BEAT_CURRENT = N_("Also significantly lower: {names}.")
+NONE_BEATS_CURRENT = N_("At {load}, no other strategy has a significantly lower {measure} than {current}, which has {baseline}.")
+LOWER_BY_CHANCE = N_("{name} has {best}, but that difference may be random variation.")
+CURRENT_OVERLOADED = N_("{current} does not sustain {load}. It is sustained with {names}.")
+ALL_OVERLOADED = N_("None of the strategies sustains {load}.")
+
 
 def headline(document: ScenarioDocument, plan: Plan, answer: LatencyAnswer, cells: Sequence[LatencyCell], measure: LatencyMetric) -> Phrase:
     """The headline of a result, comparing latencies by `measure`, a key of MEASURES."""
-    sentences = []
+    against_current = _against_current(document, plan, answer, cells, measure)
+    sentences = list(against_current)
     if answer["loads"]:
         sentences.append(_highest_load(document, plan, answer["loads"]))
-    if answer["points"] and answer["compared"] is not None:
+    if answer["points"] and answer["compared"] is not None and not against_current:
         name = _names(document, plan, answer["compared"])
         points = answer["points"]
         sentences += _one_point(points[0], cells, measure, name) if len(points) == 1 else [_many_points(points, measure, name)]
@@ -83,6 +94,57 @@ def listed(names: Sequence[Phrase]) -> Phrase:
 def _names(document: ScenarioDocument, plan: Plan, compared: int) -> Callable[[int], Phrase]:
     axis = plan["axes"][compared]
     return lambda index: name_of(document, axis["path"], axis["values"][index])
+
+
+# Against the current strategy
+
+
+def _against_current(document: ScenarioDocument, plan: Plan, answer: LatencyAnswer, cells: Sequence[LatencyCell],
+                     measure: LatencyMetric) -> list[Phrase]:
+    """Whether another strategy beats that of the proxy configuration. Empty if the grid does not compare them on the scenario's setup."""
+    if answer["compared"] is None:
+        return []
+    axis, name = plan["axes"][answer["compared"]], _names(document, plan, answer["compared"])
+    current = next((index for index, value in enumerate(axis["values"]) if is_current_strategy(document, axis["path"], value)), None)
+    if current is None or (found := _current_point(document, plan, answer)) is None:
+        return []
+    point, load = found
+    latencies = {index: latency[measure.removesuffix("_ms")]["mean"]
+                 for index in point["served"] if (latency := cells[point["cells"][index]]["facts"]["latency_ms"])}
+    ranked = sorted(latencies, key=latencies.__getitem__)
+    if not ranked:
+        return [Phrase(ALL_OVERLOADED, load=load)]
+    if current not in latencies:
+        return [Phrase(CURRENT_OVERLOADED, current=name(current), load=load, names=listed([name(index) for index in ranked]))]
+    values = {"load": load, "measure": Phrase(MEASURES[measure]), "current": name(current), "baseline": _format_latency(latencies[current])}
+    tested = {(pair["a"], pair["b"]) for pair in point["pairs"]}
+    better = [index for index in ranked if tuple(sorted((index, current))) in tested and _leads(point, index, current, measure)]
+    if not better:
+        lowest = Phrase(LOWER_BY_CHANCE, name=name(ranked[0]), best=_format_latency(latencies[ranked[0]]))
+        return [Phrase(NONE_BEATS_CURRENT, **values), *([lowest] if latencies[ranked[0]] < latencies[current] else [])]
+    also = [Phrase(ALSO_BEAT_CURRENT, names=listed([name(index) for index in better[1:]]))] if better[1:] else []
+    return [Phrase(BEATS_CURRENT, name=name(better[0]), best=_format_latency(latencies[better[0]]), **values), *also]
+
+
+def _current_point(document: ScenarioDocument, plan: Plan, answer: LatencyAnswer) -> tuple[LatencyPoint, Phrase] | None:
+    """The point where the other axes have the scenario's values, or the nearest load, and the name of that load."""
+    replays = document.replays().values()
+    is_as_recorded = bool(replays) and all(replay.get("growth", 1) == replay.get("speed_up", 1) == 1 for replay in replays)
+    load = Phrase(TODAY if is_as_recorded else OWN_LOAD)
+    at: list[int | None] = []
+    for number, axis in enumerate(plan["axes"]):
+        own, values = value_at(document, axis["path"]), axis["values"]
+        if number == answer["compared"]:
+            at.append(None)
+        elif own in values:
+            at.append(values.index(own))
+        elif document.facts.is_load(axis["path"]) and (loads := [value for value in values if isinstance(value, int | float)]):
+            nearest = min(loads, key=lambda value: abs(value - own)) if own is not None else loads[0]
+            at.append(values.index(nearest))
+            load = Phrase(NEAREST_LOAD, load=amount(document, axis["path"], nearest))
+        else:
+            return None
+    return next(((point, load) for point in answer["points"] if point["at"] == at), None)
 
 
 # Highest load

@@ -134,6 +134,7 @@ class LatencyPair(TypedDict):
 class LatencyPoint(TypedDict):
     """The compared values at one point. served: those that serve the load. bests: the one significantly below all others, if any."""
 
+    at: Position
     cells: list[int]
     served: list[int]
     bests: dict[LatencyMetric, int | None]

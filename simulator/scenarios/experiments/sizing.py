@@ -15,7 +15,7 @@ from simulator.scenarios.experiments.axes import amount, called, cells as cells_
 from simulator.scenarios.experiments.cell import is_stable, unanswered_share
 from simulator.scenarios.experiments.headlines import AND, OR_MORE, joined, listed
 from simulator.scenarios.experiments.prediction_interval import interval
-from simulator.scenarios.experiments.server_groups import total_note
+from simulator.scenarios.experiments.server_groups import PoolSize, pool_size, total_note
 from simulator.scenarios.mistake import Phrase
 
 LOOK = 5
@@ -24,6 +24,7 @@ PILOT = -1
 
 ONE_LOST = N_("One of them is down for the whole run.")
 LOST = N_("{lost} of them are down for the whole run.")
+NONE_PROVEN = N_("No tested value was shown to meet the SLO; the result for {value} is inconclusive.")
 
 
 def looks(seeds: int) -> list[int]:
@@ -141,11 +142,30 @@ def _verdicts(plan: dict, known: Mapping[int, dict]) -> dict[int, bool]:
 # In words
 
 
-def said(plan: dict, size: dict) -> Phrase:
-    """What has been found out about one Cell."""
-    sizing = plan["sizing"]
+def said(plan: dict, size: dict, pool: PoolSize | None = None) -> Phrase:
+    """What has been found out about one Cell; with `pool`, also the total of all server groups."""
+    result = _result(plan["sizing"], size)
+    return joined([result, total_note(pool)]) if pool else result
+
+
+def _inconclusive(sizing: dict, size: dict) -> int | None:
+    """The value just beyond the answer, or the end of the range if there is no answer, if its test was inconclusive."""
+    if size["servers"] is None:
+        value = sizing["low" if sizing.get("largest") else "high"]
+    else:
+        value = size["servers"] + (1 if sizing.get("largest") else -1)
+    return value if any(probe["servers"] == value and probe["undecided"] for probe in size.get("probes", ())) else None
+
+
+def _result(sizing: dict, size: dict) -> Phrase:
     if not size["over"]:
         return Phrase(N_("Still searching."))
+    inconclusive = _inconclusive(sizing, size)
+    if inconclusive is not None and size["servers"] is None:
+        return Phrase(NONE_PROVEN, value=inconclusive)
+    if inconclusive is not None and not sizing.get("largest"):
+        sentence = N_("{servers} is enough; the result for {fewer} is inconclusive.")
+        return _priced(Phrase(sentence, servers=size["servers"], fewer=inconclusive), size)
     if sizing.get("largest"):
         return _carried(sizing, size["servers"])
     if size["servers"] is None:
@@ -171,9 +191,9 @@ def _priced(said: Phrase, size: dict) -> Phrase:
 def sentence(document: ScenarioDocument, plan: dict, found: Sequence[dict]) -> Phrase:
     """One sentence that sums all Cells up, and what it takes for granted where servers are lost."""
     answer, lost = _answer(document, plan, found), plan["sizing"]["lost"]
-    sizes = [size["servers"] for size in found if size["servers"] is not None]
-    if sizes and all(size["over"] for size in found) and (total := total_note(document, plan["sizing"]["servers"], min(sizes))):
-        answer = joined([answer, total])
+    fewest = min((size for size in found if size["servers"] is not None), key=lambda size: size["servers"], default=None)
+    if fewest and all(size["over"] for size in found) and (pool := pool_size(document, plan, fewest["at"], fewest["servers"])):
+        answer = joined([answer, total_note(pool)])
     return joined([answer, Phrase(ONE_LOST) if lost == 1 else Phrase(LOST, lost=lost)]) if lost and all(size["over"] for size in found) else answer
 
 
@@ -183,6 +203,9 @@ def _answer(document: ScenarioDocument, plan: dict, found: Sequence[dict]) -> Ph
     promise = {"share": f"{100 * sizing['percentile']:.6g}", "below": f"{sizing['below_ms']:,.6g}",
                "what": Phrase(N_("instances of {part}"), part=name) if name else Phrase(N_("servers"))}
     enough = [size for size in found if size["servers"] is not None]
+    inconclusive = [value for size in found if (value := _inconclusive(sizing, size)) is not None]
+    if inconclusive and not enough and all(size["over"] for size in found):
+        return Phrase(NONE_PROVEN, value=inconclusive[0])
     if sizing.get("largest"):
         return _largest(document, plan, found, promise)
     if not all(size["over"] for size in found):

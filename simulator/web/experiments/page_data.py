@@ -59,11 +59,18 @@ def amount(number: str, unit: str) -> str:
     return _("{number} requests/s").format(number=number) if unit == "1/s" else f"{number} {unit}".strip()
 
 
+def servers_title(cell: dict) -> str:
+    """The servers of a sizing's cell, with the total if there are several groups."""
+    if "pool" in cell:
+        return _("{total} servers in total ({count} in group {group})").format(count=cell["servers"], **cell["pool"])
+    return ngettext("{count} server", "{count} servers", cell["servers"]).format(count=cell["servers"])
+
+
 def _row(cell: dict, axes: list[dict]) -> dict:
     latency = cell["latency_ms"] or {}
     title = _title(cell["at"], axes)
     if cell["servers"] is not None:
-        title = " · ".join(part for part in (title, ngettext("{count} server", "{count} servers", cell["servers"]).format(count=cell["servers"])) if part)
+        title = " · ".join(part for part in (title, servers_title(cell)) if part)
     return {
         "title": title, "stable": cell["stable"], "served": cell["served"], "done": cell["done"], "seeds": cell["seeds"],
         "mean": _estimate(latency.get("mean"), "ms"), "p99": _estimate(latency.get("p99"), "ms"),

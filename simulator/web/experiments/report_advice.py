@@ -13,6 +13,7 @@ class ProxyChanges(TypedDict):
 
     title: str
     suitable: bool
+    exact: bool
     text: str
     notes: list[str]
 
@@ -29,9 +30,15 @@ def changes(choices: Sequence[ProxyChanges]) -> SafeString:
         return mark_safe("")
     unsuitable = format_html('<p class="unstable">{}</p>', _("This configuration did not sustain the load or missed the SLO."))
     entries = format_html_join("\n", "<details{}><summary>{}</summary>{}{}{}</details>", (
-        (" open" if choice is choices[0] else "", choice["title"], "" if choice["suitable"] else unsuitable,
+        (" open" if choice is choices[0] else "", _title(choice), "" if choice["suitable"] else unsuitable,
          format_html("<pre>{}</pre>", choice["text"]) if choice["text"] else "",
          format_html_join("", "<p>{}</p>", ((note,) for note in choice["notes"])))
         for choice in choices))
-    order = _("Sorted by result, best first. Differences may be within random variation.")
+    order = _("Sorted by result, best first, with exact matches ahead of the others. Differences may be within random variation.")
     return format_html("<h2>{}</h2>{}{}", _("Lines to change"), format_html("<p>{}</p>", order) if len(choices) > 1 else "", entries)
+
+
+def _title(choice: ProxyChanges) -> str:
+    if choice["exact"]:
+        return choice["title"]
+    return format_html('{} <span class="unstable">({})</span>', choice["title"], _("lines differ from the simulation"))

@@ -73,6 +73,15 @@ class Choice(s.Serializer):
     label = s.CharField()
     setting = s.CharField(required=False, help_text=N_("The value's label, with the option's name added where needed. Only for "
                                                        "parameter sweeps over a system's own metrics."))
+    current = s.BooleanField(required=False, help_text=N_("Marks the strategy of the proxy configuration and the scenario's load."))
+
+
+class PoolShape(s.Serializer):
+    """The active servers of all groups, in this configuration (`total`) and in the scenario (`today`). `servers` counts only `group`."""
+
+    group = s.IntegerField()
+    total = s.IntegerField()
+    today = s.IntegerField()
 
 
 class PathShape(s.Serializer):
@@ -164,6 +173,7 @@ class CellShape(s.Serializer):
 
     number = s.IntegerField()
     at = s.ListField(child=s.IntegerField(), help_text=N_("The configuration's index on each axis."))
+    pool = PoolShape(required=False)
     servers = s.IntegerField(allow_null=True, help_text=N_("Sizing only."))
     stamp = s.IntegerField(help_text=N_("The value of the experiment's stamp (its change counter) when this configuration last changed."))
     done = s.IntegerField(help_text=N_("Number of seeds completed."))
@@ -290,6 +300,7 @@ class SizeShape(s.Serializer):
 
     at = s.ListField(child=s.IntegerField())
     servers = s.IntegerField(allow_null=True)
+    pool = PoolShape(required=False)
     over = s.BooleanField()
     said = s.CharField()
     probes = ProbeShape(many=True)

@@ -68,6 +68,12 @@ export function newAxis(field, root, config, recordings, proposed = null) {
   return { path: field.path, how: "range", list: "", ...evenly(field.node, from, to) };
 }
 
+/** A new load axis that also has the scenario's own load. */
+export function withOwnLoad(axis, field, config) {
+  const [own, values] = [get(config, field.path), valuesOf(axis, field)];
+  return values.includes(own) ? axis : { ...axis, how: "list", list: [...values, own].sort((a, b) => a - b).join(", ") };
+}
+
 /** Every choice with its options; those proposed are on, else the config's own and, for a start, three more. */
 function optionsOf(field, root, own, proposed) {
   const { tag, choices } = union(field.node, root);

@@ -52,7 +52,7 @@ export function Tag({ cell }) {
 /** The places of a cell on the axes, in words. */
 export function titleOf(model, cell) {
   const words = cell.at.map((index, axis) => model.setting(axis, index));
-  const servers = cell.servers === null || cell.servers === undefined ? [] : [countWords(model.sizing, cell.servers)];
+  const servers = cell.servers === null || cell.servers === undefined ? [] : [countWords(model.sizing, cell.servers, cell.pool)];
   return [...words, ...servers].join(" · ") || t("the scenario");
 }
 

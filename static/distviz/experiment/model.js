@@ -86,11 +86,13 @@ export function isFlawed(cell) {
   return (cell.stable === true && cell.served === false) || cell.broken > 0;
 }
 
-/** Where the tables begin: the largest load that most of what is compared serves. */
+/** Where the tables begin: the current load of a proxy's scenario, else the largest load that most of what is compared serves. */
 export function firstPlace(model) {
   const { axes, load, compared } = model;
   const fixed = axes.map(() => 0);
   if (load === null) return fixed;
+  const current = axes[load].values.findIndex((value) => value.current);
+  if (current >= 0) return with_(fixed, load, current);
   const rows = compared === null ? [0] : axes[compared].values.map((value, index) => index);
   const served = axes[load].values.map((value, index) => rows.filter((row) => model.cellAt(fixed.map((one, axis) => (axis === load ? index : axis === compared ? row : one)))?.served).length);
   const most = Math.max(...served);

@@ -2,7 +2,7 @@
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { chosen, families, same, union } from "../lib/schema.js";
+import { chosen, complete, families, same, union } from "../lib/schema.js";
 import { icon } from "../lib/icons.js";
 import { valueWords } from "./axes.js";
 import { idOf } from "../controls/fields.js";
@@ -38,9 +38,11 @@ function Choice({ form, field, axis, option, index, path, put }) {
   const has = Object.values(choice.node.properties ?? {}).some((child) => !("const" in child));
   const twins = axis.options.filter(({ value }) => value[both.tag] === choice.name).length;
   const variant = () => put([...axis.options.slice(0, index + 1), { on: true, value: { ...option.value } }, ...axis.options.slice(index + 1)]);
+  const proxy = field.path === "strategy" && form.get("proxy");
+  const current = Boolean(proxy) && same(option.value, complete(field.node, form.root, proxy.options.strategy));
   const turn = (event) => form.set(path, { ...option, on: event.target.checked });
   return html`<li class=${option.on ? "chosen" : ""}>
-    <label class="check"><input type="checkbox" checked=${option.on} onChange=${turn} /> <span>${words}</span></label>
+    <label class="check"><input type="checkbox" checked=${option.on} onChange=${turn} /> <span>${current ? t("{title} (current)", { title: words }) : words}</span></label>
     <details><summary aria-label=${t("About {title} and its options", { title: words })}>${has ? t("options") : t("about")}</summary>
       <div class="experiment-choice-more">
         ${choice.node.description && html`<p class="field-help">${choice.node.description}</p>`}

@@ -45,9 +45,10 @@ function nodesOf(sizing) {
   return { ...NODES, ...{ load: LOADS, instances: INSTANCES, servers: {} }[soughtBy(sizing)] };
 }
 
-/** "3 servers", "3 instances" of a drawn part, or a load of "3/s". */
-export function countWords(sizing, count) {
+/** "3 servers", "3 instances" of a drawn part, or a load of "3/s". `pool`: {group, total} if the count is of one group among several. */
+export function countWords(sizing, count, pool) {
   const values = { count: number(count) };
+  if (pool) return t("{total} servers in total ({count} in group {group})", { ...values, total: number(pool.total), group: pool.group });
   const sought = sizing ? soughtBy(sizing) : "servers";
   if (sought === "load") return quantity(number(count), "1/s");
   return sought === "instances" ? tn("{count} instance", "{count} instances", count, values) : tn("{count} server", "{count} servers", count, values);

@@ -20,6 +20,7 @@ export function Sizes({ experiment, model, chosen, choose }) {
   const sizes = answer?.sizes ?? [];
   const probes = sizes.flatMap((size) => size.probes.map((probe) => told(probe, model, sizing)));
   const scale = scaleOf(probes, sizing, width);
+  const group = probes.find(({ pool }) => pool)?.pool.group;
   return html`<section class="panel" aria-labelledby="sizes-title">
     <h2 id="sizes-title">${TITLES[soughtBy(sizing)]()}</h2>
     ${sizes.length === 0 && html`<p class="results-quiet">${t("Waiting for the first results of the search.")}</p>`}
@@ -27,7 +28,8 @@ export function Sizes({ experiment, model, chosen, choose }) {
       ${sizes.map((size) => html`<${Size} key=${size.at.join()} ...${{ size, model, sizing, scale, width, chosen, choose }} title=${size.at.map((index, axis) => model.title(axis, index)).join(" · ")} />`)}</div>
     <p class="experiment-key"><span><span class="experiment-sign holds" aria-hidden="true"></span>${t("sufficient")}</span><span><span class="experiment-sign breaks" aria-hidden="true"></span>${t("insufficient")}</span>
       <span><span class="experiment-sign undecided" aria-hidden="true"></span>${t("inconclusive after all seeds: treated as insufficient")}</span>
-      <span>${t("Each marker shows the {percentile} latency for one tested value, with its 95 % confidence interval. The dashed line is the {limit} threshold. Values at which the system is unstable appear at the top edge.", { percentile: percentileName(sizing.percentile), limit: span(sizing.below_ms * 1e6) })}</span></p>
+      <span>${t("Each marker shows the {percentile} latency for one tested value, with its 95 % confidence interval. The dashed line is the {limit} threshold. Values at which the system is unstable appear at the top edge.", { percentile: percentileName(sizing.percentile), limit: span(sizing.below_ms * 1e6) })}</span>
+      ${group && html`<span>${t("The horizontal axis counts the servers of group {group} only.", { group })}</span>`}</p>
     ${sizes.length > 0 && html`<${Probes} sizes=${sizes} model=${model} sizing=${sizing} choose=${choose} />`}
   </section>`;
 }
@@ -39,7 +41,7 @@ function told(probe, model, sizing) {
   const est = (key && cell?.latency_ms?.[key]) || (probe.percentile_ms === null ? null : { mean: probe.percentile_ms, half: null, count: 0 });
   const unstable = cell?.stable === false;
   const tone = probe.holds ? "holds" : probe.undecided ? "undecided" : probe.holds === false ? "breaks" : "open";
-  return { ...probe, est: unstable ? null : est, unstable, tone };
+  return { ...probe, est: unstable ? null : est, unstable, tone, pool: cell?.pool };
 }
 
 function scaleOf(probes, sizing, width) {
@@ -61,7 +63,7 @@ function Size({ size, title, model, sizing, scale, width, chosen, choose }) {
   const probes = size.probes.map((probe) => told(probe, model, sizing));
   return html`<article class="experiment-size">
     <div class="experiment-size-said"><h3>${title || t("the scenario")}</h3>
-      <p class="experiment-size-answer">${!size.over ? html`<span class="tag">${t("searching")}</span>` : size.servers === null ? html`<span class="tag failed">${t("none")}</span>` : html`<b>${number(size.servers)}</b> ${NOUNS[soughtBy(sizing)](size.servers)}`}</p>
+      <p class="experiment-size-answer">${!size.over ? html`<span class="tag">${t("searching")}</span>` : size.servers === null ? html`<span class="tag failed">${t("none")}</span>` : size.pool ? html`<b>${number(size.pool.total)}</b> ${t("servers in total")}` : html`<b>${number(size.servers)}</b> ${NOUNS[soughtBy(sizing)](size.servers)}`}</p>
       <p class="quiet-text small">${size.said}</p></div>
     <svg width=${width} height=${HEIGHT} role="img" aria-label=${[title, size.said].filter(Boolean).join(": ")}>
       <g class="histogram-axes">${scale.ticks.map((tick) => html`<g key=${tick}><line x1=${scale.x(tick)} x2=${scale.x(tick)} y1=${scale.bottom} y2=${scale.bottom + 4} /><text x=${scale.x(tick)} y=${HEIGHT - 6} text-anchor="middle">${number(tick)}</text></g>`)}
@@ -87,7 +89,7 @@ function Mark({ probe, sizing, scale, chosen, choose }) {
 
 function probeWords(probe, sizing) {
   const verdict = { holds: t("sufficient"), breaks: t("insufficient"), undecided: t("undecided"), open: t("being tested") }[probe.tone];
-  return [countWords(sizing, probe.servers), verdict, probe.unstable ? t("unstable") : probe.est ? interval(measureOf("mean"), probe.est) : ""].filter(Boolean).join(t(", "));
+  return [countWords(sizing, probe.servers, probe.pool), verdict, probe.unstable ? t("unstable") : probe.est ? interval(measureOf("mean"), probe.est) : ""].filter(Boolean).join(t(", "));
 }
 
 function tried(sizing) {
@@ -102,11 +104,16 @@ function Probes({ sizes, model, sizing, choose }) {
     <div class="table-wrap" tabindex="0" role="region" aria-label=${tried(sizing)}><table class="table">
       <thead><tr><th scope="col">${t("Configuration")}</th><th scope="col" class="number">${HEADS[soughtBy(sizing)]()}</th><th scope="col" class="number">${percentileName(sizing.percentile)}</th><th scope="col" class="number">${t("served within {limit}", { limit: span(sizing.below_ms * 1e6) })}</th><th scope="col" class="number">${t("Seeds")}</th><th scope="col">${t("Verdict")}</th></tr></thead>
       <tbody>${rows.map(({ probe, title, found }) => html`<tr key=${probe.cell}><th scope="row"><button type="button" class="link-button" onClick=${() => choose(probe.cell)}>${title || t("the scenario")}</button></th>
-        <td class="number">${found ? html`<strong>${number(probe.servers)}</strong>` : number(probe.servers)}</td>
+        <td class="number">${found ? html`<strong>${countOf(probe)}</strong>` : countOf(probe)}</td>
         <td class="number">${probe.unstable ? t("unstable") : interval(measureOf("mean"), probe.est)}</td>
         <td class="number">${shareWords(probe.share)}</td><td class="number">${number(model.byNumber.get(probe.cell)?.done ?? 0)}</td>
         <td><span class=${`tag ${verdicts[probe.tone][0]}`}>${verdicts[probe.tone][1]}</span></td></tr>`)}</tbody>
     </table></div></details>`;
+}
+
+function countOf({ servers, pool }) {
+  const count = number(servers);
+  return pool ? t("{total} ({count} in group {group})", { total: number(pool.total), count, group: pool.group }) : count;
 }
 
 function shareWords(est) {

@@ -52,7 +52,10 @@ function ranked(lanes) {
     const [served, { p99 }] = [Boolean(isServed(summary)), summary.latency_ms];
     return { title, served, p99, suitable: served && p99 !== null && summary.objective?.met !== false, ...summary.changes };
   });
-  return choices.sort((a, b) => b.suitable - a.suitable || b.served - a.served || a.p99 - b.p99);
+  const applies = ({ suitable, exact }) => suitable && exact;
+  const hasLines = ({ edits, exact }) => edits.length > 0 || exact;
+  return choices.sort((a, b) => applies(b) - applies(a) || hasLines(b) - hasLines(a)
+    || b.suitable - a.suitable || b.served - a.served || a.p99 - b.p99);
 }
 
 /** Numbers keep their unit on their line. */

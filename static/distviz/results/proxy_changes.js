@@ -16,9 +16,9 @@ export function ProxyChanges({ choices }) {
     <h2>${title}</h2>
     ${choices.length > 1 && html`<div class="results-lanes" role="group" aria-label=${t("Target configuration")}>
       ${choices.map((each, at) => html`<button type="button" class="button small" key=${at} aria-pressed=${each === choice}
-        onClick=${() => setIndex(at)}>${t("Use: {choice}", { choice: each.title })}</button>`)}</div>`}
-    ${choices.length === 1 && choice.title && html`<p>${choice.title}</p>`}
-    ${choices.length > 1 && html`<p class="field-help">${t("Sorted by result, best first. Differences may be within random variation.")}</p>`}
+        onClick=${() => setIndex(at)}>${t("Use: {choice}", { choice: each.title })}<${Inexact} choice=${each} /></button>`)}</div>`}
+    ${choices.length === 1 && choice.title && html`<p>${choice.title}<${Inexact} choice=${choice} /></p>`}
+    ${choices.length > 1 && html`<p class="field-help">${t("Sorted by result, best first, with exact matches ahead of the others. Differences may be within random variation.")}</p>`}
     ${choice.suitable === false && html`<p class="note warning">${t("This configuration did not sustain the load or missed the SLO.")}</p>`}
     ${choice.edits.length > 0 && html`<${Diff} edits=${choice.edits} />`}
     ${choice.notes.length > 0 && html`<ul class="notes">
@@ -27,6 +27,10 @@ export function ProxyChanges({ choices }) {
       ${added.length > 0 && html`<${Copy} text=${() => `${added.join("\n")}\n`} label=${t("Copy the new lines")} />`}
       <${Copy} text=${() => choice.text} label=${t("Copy as a diff")} /></div>`}
   </section>`;
+}
+
+function Inexact({ choice }) {
+  return !choice.exact && html`${" "}<span class="tag unknown">${t("lines differ from the simulation")}</span>`;
 }
 
 function Diff({ edits }) {
