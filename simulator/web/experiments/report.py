@@ -4,17 +4,18 @@ Self-contained: styles and plots are in it, nothing is loaded, nothing runs.
 """
 
 import json
+from decimal import Decimal
 from functools import partial
 
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
-from django.utils.translation import get_language, gettext as _, ngettext
+from django.utils.translation import get_language, gettext as _
 
 from simulator.runs import service
 from simulator.runs.models import Experiment
 from simulator.web import shown
 from simulator.web.experiments import report_advice
-from simulator.web.experiments.page_data import amount, shown_in, unit_of
+from simulator.web.experiments.page_data import amount, servers_title, shown_in, unit_of
 from simulator.web.experiments.report_plots import COLOURS, plot
 from simulator.web.experiments.report_traffic import traffic
 from simulator.web.slo_text import format_slo
@@ -24,11 +25,12 @@ body{font:15px/1.45 system-ui,sans-serif;max-width:62rem;margin:2rem auto;paddin
 h1{font-size:1.6rem;margin-bottom:.2rem}h2{font-size:1.2rem;margin-top:2rem}
 table{border-collapse:collapse;font-variant-numeric:tabular-nums;font-size:13px}
 th,td{padding:.25rem .6rem;border-bottom:1px solid #ddd;text-align:right;white-space:nowrap}
-th:first-child,td:first-child,td.text,th.text{text-align:left}th,td.text{white-space:normal}th{vertical-align:bottom}.wide td.text{white-space:nowrap}.wide table{font-size:12px}.wide :is(td,th){padding:.25rem .35rem}
+th:first-child,td:first-child,td.text,th.text{text-align:left}th,td.text{white-space:normal}th{vertical-align:bottom}.wide td.text{min-width:4rem}.cells small{display:block}.wide table{font-size:12px}.wide :is(td,th){padding:.25rem .35rem}
 .wide{overflow-x:auto;width:max-content;max-width:min(100vw - 2rem,50vw + 30rem)}@media print{.wide{overflow:visible;width:auto}.wide table{font-size:7px}.wide :is(td,th){padding:2px 3px}}
+@media (max-width:40rem){body>table td{white-space:normal;padding:.25rem .35rem}}
 td small{color:#666}.unstable{color:#a31515;font-weight:600}.sum{font-size:1.1rem}
 .warnings{background:#fff6df;border-left:3px solid #946200;padding:.6rem 1rem .6rem 2rem}
-figure{margin:1rem 0}svg{max-width:100%;height:auto}figcaption span{margin-right:1rem;white-space:nowrap}
+figure{margin:1rem 0}svg{max-width:100%;height:auto}figcaption span{margin-right:1rem;display:inline-block}
 svg text{font:11px system-ui,sans-serif;fill:#444}.grid{stroke:#e4e4e4}.end{text-anchor:end}.middle{text-anchor:middle}
 .mark{width:14px;height:14px;vertical-align:-2px;margin-right:4px}pre{background:#f6f6f6;padding:1rem;overflow-x:auto;font-size:12px}
 """
@@ -36,6 +38,9 @@ TAILS_AT_MOST = len(COLOURS)
 PAIRS_AT_MOST = 100
 NOISE = 1e-9
 """An interval that is so small beside its number is arithmetic, not chance."""
+
+DECIMALS = 12
+"""Anything smaller is floating-point error."""
 
 AT_ONCE = 1e-4
 """Times below this share of the longest are left out of a plot: nearly all requests took longer, and it would be empty there."""
@@ -46,7 +51,8 @@ def html(row: Experiment, who) -> str:
     facts = service.experiment_json(row, who)
     system = shown.system(facts["system"])
     results = _of_metrics(facts) if "metrics" in facts else [
-        traffic(facts["recording"]), _sizes(facts), _plots(facts), _tails(row, facts), _cells(facts), _pairs(facts), _loads(facts)]
+        traffic(facts["recording"], facts["warnings"]), _sizes(facts), _plots(facts), _tails(row, facts), _cells(facts), _pairs(facts),
+        _loads(facts)]
     parts = [_head(facts), report_advice.warnings(facts["warnings"]), _setting(facts), *results, report_advice.changes(facts["changes"]),
              _list(_("Assumptions"), facts["assumptions"]), _list(_("Modelled"), system["modelled"]),
              _list(_("Not modelled"), system["left_out"]), _again(row, who)]
@@ -82,10 +88,17 @@ def _seeds(facts: dict) -> str:
 def _sizes(facts: dict) -> SafeString:
     if not facts["sizing"] or not facts["answer"]:
         return mark_safe("")
-    rows = ((_place(facts, size["at"]) or facts["title"], size["servers"] if size["servers"] is not None else "–", size["said"])
+    rows = ((_place(facts, size["at"]) or facts["title"], _count(size), size["said"])
             for size in facts["answer"]["sizes"])
     return format_html("<h2>{}</h2><table><tr><th></th><th>{}</th><th></th></tr>{}</table>", _("Servers needed"), _("Servers"),
                        format_html_join("", '<tr><td>{}</td><td>{}</td><td class="text">{}</td></tr>', rows))
+
+
+def _count(size: dict) -> str:
+    """The servers of a size or a cell: the total first, if there are several groups."""
+    if "pool" in size:
+        return _("{total} ({count} in group {group})").format(count=size["servers"], **size["pool"])
+    return "–" if size["servers"] is None else str(size["servers"])
 
 
 def _place(facts: dict, at: list) -> str:
@@ -138,9 +151,10 @@ def _tails(row: Experiment, facts: dict) -> SafeString:
         wanted = [number for number in best["cells"] if number in wanted]
     series = []
     for cell in sorted(row.cells.filter(number__in=wanted[:TAILS_AT_MOST]).select_related("experiment__scenario"), key=lambda cell: cell.at):
-        tail = service.cell_json(cell)["tail"]
+        whole = service.cell_json(cell)
+        tail = whole["tail"]
         points = [(ms, share, None) for ms, share in zip(tail["ms"], tail["share"], strict=True) if ms > tail["ms"][-1] * AT_ONCE]
-        servers = ngettext("{count} server", "{count} servers", cell.servers).format(count=cell.servers) if cell.servers is not None else ""
+        servers = servers_title(whole) if cell.servers is not None else ""
         name = ", ".join(part for part in (_place(facts, cell.at), servers) if part)
         series.append({"name": name, "points": points, "marked": False})
     drawn = plot([one for one in series if one["points"]], _("Latency (ms)"), _("Fraction of slower requests"), True, True)
@@ -149,29 +163,34 @@ def _tails(row: Experiment, facts: dict) -> SafeString:
 
 def _cells(facts: dict) -> SafeString:
     places = [axis["title"] for axis in facts["axes"]] + ([_("Servers")] if facts["sizing"] else [])
-    titles = [_("Mean (ms)"), "p50", "p90", "p99", "p99.9", _("Throughput (requests/s)"), _("Goodput (requests/s)"), _("Failed"),
-              _("Utilisation"), _("Server-hours")]
+    titles = [_("Mean (ms)"), "p50", "p90", "p99", "p99.9", _("Throughput (requests/s)"), _("Goodput (requests/s)"), _("Failed (%)"),
+              _("Utilisation (%)"), _("Server-hours")]
     judged = _("Sufficient") if facts["sizing"] else _("Sustained")
     head = format_html_join("", '<th class="{}">{}</th>', (
         *(("text", title) for title in places), ("", _("Seeds")), ("text", judged), *(("", title) for title in titles)))
     probes = {probe["cell"]: probe for size in (facts["answer"] or {}).get("sizes", ()) for probe in size["probes"]}
     cells = sorted(facts["cells"], key=lambda cell: (cell["at"], cell["servers"] or 0))
     body = format_html_join("\n", "<tr>{}</tr>", ((_row(facts, cell, probes.get(cell["number"])),) for cell in cells))
-    return format_html('<h2>{}</h2><div class="wide"><table><tr>{}</tr>{}</table></div>', _("All configurations"), head, body)
+    return format_html('<h2>{}</h2><div class="wide cells"><table><tr>{}</tr>{}</table></div>', _("All configurations"), head, body)
 
 
 def _row(facts: dict, cell: dict, probe: dict | None) -> SafeString:
     labels = [axis["values"][index]["label"] for axis, index in zip(facts["axes"], cell["at"], strict=True)]
-    labels += [str(cell["servers"])] if facts["sizing"] else []
+    labels += [_count(cell)] if facts["sizing"] else []
     latency = cell["latency_ms"]
     if latency:
         shown_latency = format_html_join("", "<td>{}</td>", ((_said(latency[name]),) for name in ("mean", "p50", "p90", "p99", "p99_9")))
     else:
         word = _("unstable") if cell["stable"] is False else "–"
         shown_latency = format_html('<td colspan="5" class="unstable text">{}</td>', word)
-    rest = (cell["throughput_per_s"], cell["goodput_per_s"], cell["failure_share"], cell["utilisation"], cell["server_hours"])
+    rest = (cell["throughput_per_s"], cell["goodput_per_s"], _percent(cell["failure_share"]), _percent(cell["utilisation"]),
+            cell["server_hours"])
     return format_html("{}<td>{}</td>{}{}{}", format_html_join("", '<td class="text">{}</td>', ((label,) for label in labels)), cell["done"],
                        _enough(probe) if probe else _served(cell), shown_latency, format_html_join("", "<td>{}</td>", ((_said(one),) for one in rest)))
+
+
+def _percent(estimate: dict | None) -> dict | None:
+    return estimate and estimate | {name: 100 * estimate[name] for name in ("mean", "half") if estimate[name]}
 
 
 def _enough(probe: dict) -> SafeString:
@@ -194,19 +213,19 @@ def _served(cell: dict) -> SafeString:
 def _said(estimate: dict | None) -> SafeString | str:
     if estimate is None:
         return "–"
-    if not estimate["half"]:
+    if not estimate["half"] or estimate["half"] <= NOISE * abs(estimate["mean"]):
         return _four(estimate["mean"])
     return format_html("{} <small>± {}</small>", _four(estimate["mean"]), _half(estimate["half"]))
 
 
 def _four(value: float, sign: str = "") -> str:
     """Four digits, or all before the point: 12,345 and not 1.234e+04."""
-    return format(value, f"{sign},.0f" if abs(value) >= 1000 else f"{sign},.4g")
+    return format(value, f"{sign},.0f") if abs(value) >= 1000 else format(Decimal(f"{round(value, DECIMALS):.4g}"), f"{sign},f")
 
 
 def _half(value: float) -> str:
     """Two digits, written out: 150 and not 1.5e+02."""
-    return f"{float(f'{value:.2g}'):,.10g}"
+    return format(Decimal(f"{round(value, DECIMALS):.2g}"), ",f")
 
 
 def _pairs(facts: dict) -> SafeString:
@@ -286,7 +305,7 @@ def _metric_cells(facts: dict, picks: list[tuple]) -> SafeString:
     rows = ((*(axis["values"][index]["label"] for axis, index in zip(facts["axes"], cell["at"], strict=True)), cell["done"],
              *(_of_some(pick(cell), cell["done"]) for _title, pick in picks), cell["broken"]) for cell in facts["cells"])
     body = format_html_join("\n", "<tr>" + '<td class="text">{}</td>' * len(facts["axes"]) + "<td>{}</td>" * len(titles) + "</tr>", rows)
-    return format_html('<h2>{}</h2><div class="wide"><table><tr>{}</tr>{}</table></div>', _("All configurations"), head, body)
+    return format_html('<h2>{}</h2><div class="wide cells"><table><tr>{}</tr>{}</table></div>', _("All configurations"), head, body)
 
 
 def _of_some(estimate: dict | None, done: int) -> SafeString | str:

@@ -1,5 +1,6 @@
 """The report section about a replayed log: how it was imported, its service times, and how well the replay matches it."""
 
+from collections.abc import Collection
 from typing import Literal, TypedDict
 
 from django.utils.html import format_html, format_html_join
@@ -46,14 +47,15 @@ class ImportDetails(TypedDict):
     calibration: Calibration | None
 
 
-def traffic(details: ImportDetails | None) -> SafeString:
-    """The section as HTML. Empty if no log was replayed."""
+def traffic(details: ImportDetails | None, shown: Collection[str] = ()) -> SafeString:
+    """The section as HTML, without the sentences that are already `shown`. Empty if no log was replayed."""
     if not details:
         return mark_safe("")
     rows = format_html_join("", '<tr><td>{}</td><td class="text">{}</td></tr>', [row for row in _rows(details) if row[1]])
     notes = dict.fromkeys([*([details["work"]] if details["work"] else []), *details["warnings"]])
     return format_html("<h2>{}</h2><table>{}</table><ul>{}</ul>{}", _("Log import details"), rows,
-                       format_html_join("", "<li>{}</li>", ((note,) for note in notes)), _calibration(details["calibration"]))
+                       format_html_join("", "<li>{}</li>", ((note,) for note in notes if note not in shown)),
+                       _calibration(details["calibration"], shown))
 
 
 def _rows(details: ImportDetails) -> list[tuple[str, str | None]]:
@@ -71,7 +73,7 @@ def _ms(seconds: float | None) -> str | None:
     return None if seconds is None else f"{seconds * 1000:,.4g} ms"
 
 
-def _calibration(calibration: Calibration | None) -> SafeString:
+def _calibration(calibration: Calibration | None, shown: Collection[str]) -> SafeString:
     """The latency distributions of the log and its replay, which should coincide, with their percentiles."""
     if not calibration:
         return mark_safe("")
@@ -82,5 +84,5 @@ def _calibration(calibration: Calibration | None) -> SafeString:
     head = format_html_join("", "<th>{}</th>", ((title,) for title in ("", _("mean (ms)"), "p50", "p90", "p99")))
     rows = format_html_join("", "<tr><td>{}</td>{}</tr>", ((names[key], format_html_join(
         "", "<td>{}</td>", ((f"{calibration[key][figure]:,.4g}",) for figure in FIGURES))) for key in names))
-    return format_html('<h3>{}</h3><p class="sum">{}</p>{}<table><tr>{}</tr>{}</table>',
-                       _("Calibration"), calibration["sentence"], chart or "", head, rows)
+    verdict = "" if calibration["sentence"] in shown else format_html('<p class="sum">{}</p>', calibration["sentence"])
+    return format_html("<h3>{}</h3>{}{}<table><tr>{}</tr>{}</table>", _("Calibration"), verdict, chart or "", head, rows)
