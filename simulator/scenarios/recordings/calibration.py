@@ -70,6 +70,7 @@ class Calibration:
 
     allowance: the relative sampling error that is tolerated for the mean and each of FIGURES.
     unconfirmed: the verdict was lowered because the workers are the best of many guesses.
+    mixed: the servers have different numbers of workers, and `workers` is their median.
     """
 
     servers: int
@@ -83,6 +84,7 @@ class Calibration:
     allowance: tuple[float, ...] = (0.0,) * (1 + len(FIGURES))
     workers: int = 1
     unconfirmed: bool = False
+    mixed: bool = False
 
     @property
     def trusted(self) -> bool:
@@ -117,8 +119,8 @@ class Calibration:
         return errors
 
     def _replay(self) -> Phrase:
-        several, single = ((_WITH_WORKERS, _ONE_WITH_WORKERS) if self.workers > 1 else (_GIVEN, _ONE_SERVER) if self.given else
-                           (_FOUND, _ONE_FOUND))
+        several, single = ((_WITH_WORKERS, _ONE_WITH_WORKERS) if self.workers > 1 and not self.mixed else
+                           (_GIVEN, _ONE_SERVER) if self.given else (_FOUND, _ONE_FOUND))
         return Phrase(several if self.servers > 1 else single, servers=self.servers, workers=self.workers,
                       strategy=Phrase(STRATEGIES[self.strategy]))
 
@@ -174,7 +176,7 @@ def held_out(log: Estimated, pool: Pool, given: bool, slowdown: float) -> Calibr
     allowance = np.minimum(2.5 * spread, MAX_ALLOWANCE)
     return _rated(Calibration(len(pool.workers), pool.strategy, given, "", np.quantile(log.response, SHARES), middle[1:],
                               float(log.response.mean()), float(middle[0]), tuple(allowance.tolist()),
-                              int(np.median(pool.workers))), slowdown)
+                              int(np.median(pool.workers)), mixed=bool(np.ptp(pool.workers))), slowdown)
 
 
 def _fold_scales(log: Estimated, pool: Pool, blocks: list[Indices]) -> Floats:
