@@ -19,21 +19,23 @@ def configuration(*parameters: str) -> str:
     return UPSTREAM % "".join(f"server 10.0.0.{number}:80 {text};\n" for number, text in enumerate(parameters, 1))
 
 
-def access_log(speeds: list[float], rate: float, least: bool = False, named: bool = True) -> tuple[str, list[float]]:
-    """A minute of servers with two workers each, and the latencies in ms."""
+def access_log(speeds: list[float], rate: float, least: bool = False, named: bool = True, turns: tuple[int, ...] = (),
+               download_s: float = 0.0) -> tuple[str, list[float]]:
+    """A minute of servers with two workers each, and the latencies in ms. Every seventh client takes `download_s` on average."""
     rng, now, rows = random.Random(1), 0.0, []
     free, ends = [[0.0, 0.0] for _ in speeds], [[] for _ in speeds]
     while (now := now + rng.expovariate(rate)) < 59:
         ends = [[end for end in own if end > now] for own in ends]
-        turn = len(rows) % len(speeds)
+        turn = turns[len(rows) % len(turns)] if turns else len(rows) % len(speeds)
         server = min(range(len(speeds)), key=lambda index: (len(ends[index]), (index - turn) % len(speeds))) if least else turn
         end = max(now, free[server][0]) + 0.1 * rng.lognormvariate(-0.18, 0.6) / speeds[server]
         heapq.heapreplace(free[server], end)
         ends[server].append(end)
-        rows.append((end, round(end - now, 3), server))
+        download = download_s * rng.expovariate(1) if download_s and len(rows) % 7 == 0 else 0.0
+        rows.append((end + download, round(end + download - now, 3), server, end - now))
     lines = (f'10.1.1.1 - - [01/Mar/2026:10:{int(end) // 60:02}:{int(end) % 60:02} +0000] "GET / HTTP/1.1" 200 1 "-" "-" rt={took:.3f}'
-             + f' ua="10.0.0.{server + 1}:80"' * named + "\n" for end, took, server in sorted(rows))
-    return "".join(lines), sorted(1000 * took for _end, took, _server in rows)
+             + f' ua="10.0.0.{server + 1}:80" urt={stay:.3f}' * named + "\n" for end, took, server, stay in sorted(rows))
+    return "".join(lines), sorted(1000 * row[1] for row in rows)
 
 
 @pytest.fixture(autouse=True)
@@ -108,3 +110,21 @@ def test_only_what_was_guessed_is_asked_for(files):
     assert "workers per server was guessed" in configured and "add the proxy configuration" not in configured
     assert "does not confirm the setup" in configured and "only roughly" not in configured
     assert "The verdicts on capacity are about that setup" in alone and "--today N" in alone and "--today N" not in configured
+
+
+def test_slow_clients_are_part_of_the_prediction(files):
+    log, latencies = access_log([1] * 6, 70, download_s=0.5)
+    (files / "access.log").write_text(log)
+    result = json.loads(simulate("--proxy-config equal.conf --recording access.log --workers 2 --json"))
+    p99 = latencies[-len(latencies) // 100]
+    assert result["prediction"]["p99_ms"]["value"] == pytest.approx(p99, rel=0.1) and result["latency_ms"]["p99"] < p99 / 2
+    assert any(warning.startswith("Slow clients add") for warning in result["warnings"])
+
+
+def test_host_names_are_paired_with_addresses_by_weight(files):
+    (files / "names.conf").write_text(UPSTREAM % "server big.internal weight=2;\nserver a.internal;\nserver b.internal;\n")
+    (files / "access.log").write_text(access_log([1, 1, 2], 55, turns=(2, 0, 1, 2))[0])
+    groups = read_inputs(Options(proxy_config="names.conf", recording="access.log", workers=2)).document.options.servers
+    assert [(group.count, group.weight or 1, round(group.speed)) for group in groups] == [(1, 2, 2), (2, 1, 1)]
+    text = simulate("--proxy-config names.conf --recording access.log --workers 2 --servers -1")
+    assert "They were paired by weight" in text and "Check that these are the servers you mean" in text

@@ -1,6 +1,8 @@
-"""Leaves out the requests of other upstreams when a log comes with a proxy configuration."""
+"""Leaves out the requests that are not for the chosen upstream when a log comes with a proxy configuration."""
 
-from dataclasses import replace
+from dataclasses import fields, replace
+
+import numpy as np
 
 from simulator.engine.words import N_
 from simulator.importers.logs.conditions import MAX_ALTERNATIVES, any_of, is_backend_and_server, parse_condition
@@ -8,10 +10,16 @@ from simulator.importers.logs.layout import column_indices, cutter, first_rows
 from simulator.importers.logs.mapping import Mapping
 from simulator.importers.logs.remarks import EXCLUDED
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.columns import numbered
 from simulator.scenarios.recordings.current import CurrentSetup
+from simulator.scenarios.recordings.fit_notes import SERVER_ERROR
 from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.recordings.requests import Requests
 
 _LEFT_OUT = N_("Requests that were left out because they did not go to the chosen upstream: {count:,}.")
+_OWN_RESPONSES = N_("Requests that were left out because the proxy answered them itself: {count:,}.")
+_NOT_ANSWERED = (0, 408, 429, 499)
+"""Status codes of requests that may have been meant for a server: rate limited, or abandoned while they waited."""
 
 
 def for_upstream(mapping: Mapping, head: list[str], current: CurrentSetup | None) -> Mapping:
@@ -42,6 +50,23 @@ def _not_others(mapping: Mapping, cells: dict[str, set[str]], current: CurrentSe
     if not others or cells.get("server", set()).isdisjoint(current.addresses):
         return None
     return any_of(f"{mapping.server}!", others)
+
+
+def without_own_responses(log: Requests, current: CurrentSetup | None) -> Requests:
+    """`log` without what the proxy answered itself, such as static files and cache hits. Its refusals and failures stay."""
+    if current is None or not current.addresses or log.server is None or log.status is None:
+        return log
+    kept = (log.server >= 0) | (log.status >= SERVER_ERROR) | np.isin(log.status, _NOT_ANSWERED)
+    if kept.all():
+        return log
+    columns = {field.name: column[kept] for field in fields(log) if isinstance(column := getattr(log, field.name), np.ndarray)}
+    first = int(columns["start_ns"][0])
+    columns["start_ns"] -= first
+    if "key" in columns:
+        columns["key"] = numbered(columns["key"])
+    warning = Phrase(_OWN_RESPONSES, count=len(kept) - len(columns["start_ns"]))
+    reading = replace(log.reading, warnings=[*log.reading.warnings, warning])
+    return Requests(reading=reading, offset_ns=log.offset_ns + first, endpoints=log.endpoints, servers=log.servers, **columns)
 
 
 def as_asked(recording: Recording, asked: Mapping, used: Mapping) -> Recording:

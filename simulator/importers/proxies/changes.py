@@ -94,7 +94,7 @@ def lines_to_change(document: ScenarioDocument, wanted: Mapping[str, object], se
     except Mistake:  # the field was edited by hand
         invalid = N_("The scenario's record of the configuration is not valid. Read the file again.")
         return Changes(origin.product, (), (Phrase(invalid),), False)
-    notes = [*differences, *plan.notes, *_reminders(plan, goal, has_file)]
+    notes = [*differences, *plan.notes, *_reminders(plan, goal, has_file), *_pairing(origin, document, goal)]
     return Changes(origin.product, tuple(edits), tuple(dict.fromkeys(notes if notes or edits else [Phrase(NOTHING)])), not differences)
 
 
@@ -151,6 +151,15 @@ def _differences(origin: ProxyOrigin, plan: Plan, goal: Goal, has_strategy: bool
         notes.append(Phrase(N_("With these lines, {product} still differs from the simulated setup in: {options}."), product=product.name,
                             options=", ".join(names[:_OPTIONS_LISTED]) + (", …" if names[_OPTIONS_LISTED:] else "")))
     return notes
+
+
+def _pairing(origin: ProxyOrigin, document: ScenarioDocument, goal: Goal) -> list[Phrase]:
+    """A log has addresses, so it does not say which host name belongs to a slow server."""
+    differ = len({(group.speed, group.slots) for group in goal.today.servers}) > 1
+    replaced = any(fate[:1] != [server] for server, fate in zip(goal.servers, goal.fates, strict=True))
+    if not (differ and replaced and document.recordings() and any(found.reason == "host_name" for found in origin.report)):
+        return []
+    return [Phrase(N_("The log has addresses and the configuration has host names. Check that these are the servers you mean."))]
 
 
 def _reminders(plan: Plan, goal: Goal, has_file: bool) -> list[Phrase]:

@@ -12,6 +12,7 @@ from simulator.scenarios.recordings.by_server import MAX_DISTURBED
 from simulator.scenarios.recordings.fit_notes import SERVER_ERROR
 from simulator.scenarios.recordings.fitted import Explanation, Fitted, Group
 from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.recordings.transfer import POINTS
 from simulator.systems.load_balancer.config import SERVERS_AT_MOST
 
 MAX_COUNT, MAX_FACTOR, MAX_EXPLANATIONS = 1_000_000, 1_000_000, 50
@@ -48,6 +49,7 @@ class _BoundedFit(Fitted):
     explanations: tuple[_Explanation, ...] = Field((), max_length=MAX_EXPLANATIONS)
     verdict: _Name | None = None
     foreign: int = Field(0, ge=0, le=MAX_COUNT)
+    transfer_ms: tuple[Annotated[float, Field(ge=0, le=1e10)], ...] = Field((), max_length=POINTS)
 
 
 def exported_fit(recording: Recording) -> dict[str, object]:

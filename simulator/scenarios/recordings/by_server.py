@@ -16,7 +16,8 @@ from simulator.scenarios.recordings.fitted import Explanation, Fitted, Origin
 from simulator.scenarios.recordings.pool import Pool, family, is_hashing
 from simulator.scenarios.recordings.queues import STRATEGIES, Floats
 from simulator.scenarios.recordings.requests import Requests
-from simulator.scenarios.recordings.visits import MAX_DRIFT, Indices, Visits
+from simulator.scenarios.recordings.transfer import transfer_times
+from simulator.scenarios.recordings.visits import MAX_DRIFT, Indices, Visits, ranked
 from simulator.scenarios.recordings.windows import Window, Windows
 from simulator.scenarios.recordings.workers import STEPS, Workers, dependence, found_in_flight, infer
 
@@ -62,14 +63,19 @@ def fit_by_server(log: Requests, current: CurrentSetup, named: bool = True) -> S
     members = np.flatnonzero(server_traits.in_service(window.visits, len(log.servers)))
     if len(members) > min(MAX_SERVERS, len(window.rows) // MIN_PER_SERVER) or not window.visits.stay.any():
         return None
-    return _Fitter(log, current, windows, window, _in_configured_order(members, log, current)).result(named)
+    return _Fitter(log, current, windows, window, _in_configured_order(members, log, current, window)).result(named)
 
 
-def _in_configured_order(members: Indices, log: Requests, current: CurrentSetup) -> Indices:
+def _in_configured_order(members: Indices, log: Requests, current: CurrentSetup, window: Window) -> Indices:
+    """By address. If the log has other names, as it does for host names, the busiest servers are taken to have the largest weights."""
     places = {address: place for place, address in enumerate(current.addresses)}
-    if not all(log.servers[member] in places for member in members):
+    if all(log.servers[member] in places for member in members):
+        return members[np.argsort([places[log.servers[member]] for member in members])]
+    if len(current.weights) != len(members):
         return members
-    return members[np.argsort([places[log.servers[member]] for member in members])]
+    weights, requests = np.array(current.weights), np.bincount(window.visits.server, minlength=len(log.servers))[members]
+    assigned = np.sort(weights)[ranked(np.argsort(requests, kind="stable"))]
+    return members[np.argsort(assigned, kind="stable")][ranked(np.argsort(weights, kind="stable"))]
 
 
 class _Fitter:
@@ -101,14 +107,15 @@ class _Fitter:
         pool, strategy_from = self._pool(disturbed)
         window, order = self._window, np.argsort(self._visits.start - self._window.lead, kind="stable")
         transit = self._windows.transit_ns / 2
-        overhead = float(np.median(window.duration - window.lead - window.visits.stay)) + transit
+        outside = window.duration - window.lead - window.visits.stay
+        overhead = float(np.median(outside)) + transit
         arrivals = (self._visits.start - window.lead)[order]
         response = (window.lead - transit + window.visits.stay + overhead)[order]
         scale = 1.0 if disturbed else self._scale(pool, arrivals, self._work[order], response - overhead)
         estimated = Estimated(arrivals, response, scale * self._work[order], scale != 1.0, overhead)
         slowdown = -dependence(self._visits, self._work, np.ones(len(order), bool), int(pool.workers.max()))
         calibration = held_out(estimated, pool, True, slowdown)
-        unsure, current = self._unsure(), self._current
+        unsure, current, names = self._unsure(), self._current, [self._log.servers[member] for member in self._members]
         strategy = current.strategy if strategy_from == "given" else None
         total = current.servers if current.servers == int(pool.workers.sum()) != len(pool.workers) else None
         weights = self._configured_weights() if is_hashing(strategy) else pool.weights  # popular keys are not weights
@@ -118,9 +125,12 @@ class _Fitter:
             strategy_from=strategy_from, named=named, total_workers=total, overhead_ms=round(overhead / MS, 3), unsure=unsure,
             work_error=self._work_error(pool, unsure, disturbed, named), explanations=self._explanations(),
             verdict=calibration.verdict, disturbed=disturbed, coarse=window.ticks is not None, max_connections=self._limit,
-            foreign=current.foreign([self._log.servers[member] for member in self._members]) if named else 0)
+            foreign=current.foreign(names) if named else 0,
+            transfer_ms=transfer_times(response, (outside - np.median(outside)).clip(0)[order]))
         if fitted.foreign:
             self._notes.append(Phrase(fit_notes.FOREIGN_SERVERS, count=fitted.foreign))
+        elif current.addresses and not set(names) <= set(current.addresses) and (np.ptp(pool.speeds) or np.ptp(pool.workers)):
+            self._notes.append(Phrase(fit_notes.PAIRED_BY_ORDER))
         if current.servers not in (None, fitted.servers, total):
             self._notes.append(Phrase(fit_notes.OTHER_COUNT, logged=fitted.servers, given=current.servers))
         demand, start = self._whole_log(scale)

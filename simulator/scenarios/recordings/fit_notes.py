@@ -28,6 +28,11 @@ WORKERS_FIELD = N_("To settle this, enter the number of workers per server, or l
 CLOCK_FIELD = N_("The timestamps are coarse, so the exact arrival times were sampled. Log them in milliseconds ($msec in NGINX) for "
                  "narrower intervals.")
 
+PAIRED_BY_ORDER = N_("The servers differ, and the log does not name them as the configuration does. They were paired by weight, and then "
+                     "by the order of their logged addresses. Check the pairing before you change one server's line.")
+_TRANSFER = N_("Slow clients add {mean} ms on average and {p99} ms at p99 to the time at the servers. The prediction includes that; "
+               "the calibration, the results of runs and experiments, and SLO verdicts do not.")
+
 _OTHER_STRATEGY = N_("The log does not look like the given strategy. It looks like {strategy}, which was used for the fit.")
 _GUESSED_STRATEGY = N_("The strategy was not given. The log fits {strategy} best; enter the strategy if that is wrong.")
 _WORKERS_FOUND = N_("Workers per server: {workers}, inferred from how requests queue at each server. Enter the number if you know it.")
@@ -59,6 +64,8 @@ def of_servers(fitted: Fitted, queues: bool, has_strategy: bool) -> list[Phrase]
     if max(speeds) > min(speeds):
         place = 1 + sum(group.count for group in fitted.groups[:speeds.index(min(speeds))])
         notes.append(Phrase(_SPEEDS, ratio=f"{max(speeds) / min(speeds):.2g}", place=place, servers=fitted.servers))
+    if fitted.transfer_ms:
+        notes.append(Phrase(_TRANSFER, mean=f"{np.mean(fitted.transfer_ms):,.0f}", p99=f"{np.quantile(fitted.transfer_ms, 0.99):,.0f}"))
     return notes
 
 

@@ -47,6 +47,7 @@ class Fitted(_Stored):
     disturbed: the log contains failures, retries or requests without a server, which a replay does not reproduce.
     coarse: arrival times were sampled within the ticks of a coarse clock.
     foreign: the number of servers that the log names and the configuration does not.
+    transfer_ms: equally likely times that slow clients add to a request; empty if they are negligible.
     """
 
     groups: tuple[Group, ...] = ()
@@ -65,6 +66,7 @@ class Fitted(_Stored):
     disturbed: bool = False
     coarse: bool = False
     foreign: int = 0
+    transfer_ms: tuple[float, ...] = ()
 
     @property
     def servers(self) -> int:
@@ -78,4 +80,5 @@ class Fitted(_Stored):
 
     def document(self) -> dict[str, object]:
         """The fit as JSON, with the number of servers and the workers of most of them."""
-        return {"servers": self.servers or None, "workers": self.usual.workers if self.groups else None} | self.model_dump(mode="json")
+        fields = self.model_dump(mode="json", exclude={"transfer_ms"})
+        return {"servers": self.servers or None, "workers": self.usual.workers if self.groups else None} | fields

@@ -23,6 +23,7 @@ from simulator.scenarios.recordings.fitted import Explanation, Fitted
 from simulator.scenarios.recordings.pool import is_hashing
 from simulator.scenarios.recordings.recording import REPLAYED, Recording
 from simulator.scenarios.recordings.resampling import expected_requests
+from simulator.scenarios.recordings.transfer import with_transfer
 from simulator.scenarios.recordings.variation import explained, fitted_recording, varied
 
 LATENCIES = ("p50_ms", "p99_ms", "mean_ms")
@@ -62,7 +63,8 @@ _GUESSED_SERVERS = N_("The number of servers was guessed. Enter it or add the pr
 _GUESSED_WORKERS = N_("The number of workers per server was guessed. Enter it.")
 _GUESSED_STRATEGY = N_("The strategy was guessed. Enter it or add the proxy configuration.")
 _DISTRIBUTION_ONLY = N_("Only the distribution of service times could be estimated, not each request's own. {remedy}")
-_DISTURBED = N_("The log contains an outage, or requests that failed, were retried or reached no server.")
+_DISTURBED = N_("The log contains an outage, or requests that failed, were retried or reached no server. Use a period without faults, "
+                "and add the proxy configuration to leave out what the proxy answered itself.")
 _FAULTS = N_("The scenario has actions. The log says nothing about how the real servers would respond to them.")
 _MORE_WORKERS = N_("The scenario has more workers per server than today. They are assumed not to slow each other down.")
 _DRAWN_KEYS = N_("With this strategy, latency depends on which keys share a server. Use the proxy's own hash and the logged keys.")
@@ -171,7 +173,8 @@ def _logged(recording: Recording) -> dict[str, float] | None:
 def _outcome(document: ScenarioDocument, name: str, recording: Recording, seed: int) -> _Outcome:
     """Unlike a run's summary, this has latencies even if the servers are overloaded, because a log has a definite length."""
     found = replicated(document, seed % (MAX_SEED + 1), document.warm_up_ns, SAMPLES, {name: recording})
-    measured = latencies(Tail(found.latencies, found.shortest, found.longest))
+    tail, transfer = Tail(found.latencies, found.shortest, found.longest), recording.fitted and recording.fitted.transfer_ms
+    measured = with_transfer(tail, transfer) if transfer and tail.count else latencies(tail)
     known = {figure: max(measured[figure], 1e-6) for figure in LATENCIES if measured[figure] is not None}
     return _Outcome(known, found.scalars["failed"], found.stable)
 

@@ -47,3 +47,13 @@ def test_msec_is_preferred_to_whole_seconds():
     for offset, column in ((0, "$msec"), (5, "$time_local")):  # a time in other seconds is not the end of the request
         text = "".join(line.format(second=second, epoch=1772359200 + second + offset, **ROWS[0]) for second in range(50))
         assert logs.preview(BytesIO(text.encode()), "log").mapping.time == column
+
+
+def test_what_the_proxy_answered_itself_is_left_out_but_its_refusals_stay():
+    own = LINES[NGINX].replace("10.0.{net}.{server}:80", "-")
+    lines = [own, LINES[NGINX], own.replace(" 200 ", " 404 "), own.replace(" 200 ", " 503 ")]
+    text = "".join(line.format(second=second, **ROWS[0]) + "\n" for second in range(50) for line in lines).encode()
+    recording = logs.read(BytesIO(text), "log", current=proxies.read(BytesIO(NGINX.encode()), "conf", "api").current())
+    assert sorted(recording.status.tolist()) == [200] * 50 + [503] * 50 and recording.arrival_ns[0] == 0
+    assert "Requests that were left out because the proxy answered them itself: 100." in recording.warnings
+    assert logs.read(BytesIO(text), "log").rows == 200
