@@ -102,7 +102,7 @@ def _names(document: ScenarioDocument, plan: Plan, compared: int) -> Callable[[i
 def _against_current(document: ScenarioDocument, plan: Plan, answer: LatencyAnswer, cells: Sequence[LatencyCell],
                      measure: LatencyMetric) -> list[Phrase]:
     """Whether another strategy beats that of the proxy configuration. Empty if the grid does not compare them on the scenario's setup."""
-    if answer["compared"] is None:
+    if not answer["points"] or answer["compared"] is None:
         return []
     axis, name = plan["axes"][answer["compared"]], _names(document, plan, answer["compared"])
     current = next((index for index, value in enumerate(axis["values"]) if is_current_strategy(document, axis["path"], value)), None)

@@ -131,7 +131,7 @@ function RowConditions({ look, mapping, change, wrongAt }) {
   const advised = look.warnings.some((sentence) => sentence.includes("mapping.only"));
   return html`<details open=${mapping.only?.length > 0 || draft !== null || advised || undefined}><summary>${t("Row conditions")}</summary><div class="field">
     <textarea class="input mono" id="mapping-only" rows="2" spellcheck=${false} value=${draft ?? (mapping.only ?? []).join("\n")}
-      placeholder="path=/api/*" aria-label=${t("Row conditions")} aria-invalid=${wrongAt("only") ? "true" : undefined} aria-describedby="mapping-only-help"
+      aria-label=${t("Row conditions")} aria-invalid=${wrongAt("only") ? "true" : undefined} aria-describedby="mapping-only-help"
       onInput=${(event) => setDraft(event.target.value)} onBlur=${() => draft !== null && apply()}></textarea>
     ${wrongAt("only") && html`<p class="field-error" role="alert">${wrongAt("only")}</p>`}
     <p class="field-help" id="mapping-only-help">${t("Import only the rows that match every line: column=text or column!=text. * is a wildcard, and | separates alternatives. Examples:")}
