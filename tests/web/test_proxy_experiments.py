@@ -73,12 +73,14 @@ def test_a_sizing_gives_totals_and_puts_exact_lines_first(visitor):
     assert f"<td>{count + 1} ({count} in group 2)</td>" in html and html.count("lines differ from the simulation") == 1
 
 
-def test_a_lane_with_inexact_lines_never_precedes_an_exact_suitable_one():
+def test_a_lane_with_inexact_lines_never_precedes_an_exact_improvement():
     def lane(title: str, p99: float, exact: bool, stable: bool = True) -> tuple[str, dict]:
         return title, {"stable": stable, "latency_ms": {"p99": p99}, "changes": {"exact": exact, "edits": [{}]}}
 
     lanes = [lane("inexact", 1, False), lane("overloaded", 1, True, False), lane("slow", 9, True), lane("fast", 5, True)]
     assert [choice["title"] for choice in comparison_changes(lanes)] == ["fast", "slow", "inexact", "overloaded"]
+    lanes[3][1]["changes"]["edits"] = []  # today's setup does not overtake an improvement
+    assert [choice["title"] for choice in comparison_changes(lanes)] == ["inexact", "fast", "slow", "overloaded"]
 
 
 def test_a_suggested_lane_title_is_shortened_to_fit_a_comparison(visitor):

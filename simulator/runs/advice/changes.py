@@ -36,8 +36,11 @@ def comparison_changes(lanes: Sequence[tuple[str, Mapping[str, object] | None]])
 
 
 def _applicable_first(choices: Sequence[Choice]) -> list[Choice]:
-    """A result counts only if the lines reproduce it: suitable and exact choices come first, those without any lines last."""
-    return sorted(choices, key=lambda choice: (not (choice["suitable"] and choice["exact"]), not (choice["edits"] or choice["exact"])))
+    """Exact improvements first, choices without any lines last. Changing nothing does not overtake a better, inexact choice."""
+    exact = [bool(choice["suitable"] and choice["exact"]) for choice in choices]
+    unchanged = next((place for place, choice in enumerate(choices) if exact[place] and not choice["edits"]), len(choices))
+    ranks = [(not (exact[place] and place < unchanged), not (choice["edits"] or choice["exact"])) for place, choice in enumerate(choices)]
+    return [choices[place] for place in sorted(range(len(choices)), key=ranks.__getitem__)]
 
 
 def experiment_changes(row: Experiment, document: ScenarioDocument, answer: Mapping[str, object] | None) -> list[Choice]:
