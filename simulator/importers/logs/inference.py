@@ -22,7 +22,7 @@ _EXACT = re.compile(r"\d+\.\d+(, .*)?|.*s")
 _SECONDS = re.compile(r"\d{1,2}\.\d+(, .*)?|\d+\.\d{3}(, .*)?|.*s")
 _TOTAL_TIME = re.compile(r"rt|t|(req|request|resp|response|total)_time(_\w+)?|duration(_\w+)?|elapsed(_\w+)?|took(_\w+)?|latency(_\w+)?",
                          re.I)
-_UPSTREAM_TIME = re.compile(r"urt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
+_UPSTREAM_TIME = re.compile(r"ut|urt|upt|(upstream|ups|backend)(_response)?_?(rt|time)(_\w+)?", re.I)
 _UPSTREAM_ADDRESS = re.compile(r"ua|to|(u|up|ups|upstream|backend|target)[_-]?(addr|address|host|server|ip)?", re.I)
 _SOCKET = re.compile(r"(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:]+\]):\d|unix:")
 _MSEC = re.compile(r"\d{10}\.\d{3}")

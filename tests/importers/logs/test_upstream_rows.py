@@ -43,10 +43,11 @@ def test_a_server_that_is_in_no_upstream_stays():
 
 
 def test_msec_is_preferred_to_whole_seconds():
-    line = LINES[NGINX] + " {epoch}.{ms}7\n"
+    line = LINES[NGINX] + " ut=0.050 {epoch}.{ms}7\n"
     for offset, column in ((0, "$msec"), (5, "$time_local")):  # a time in other seconds is not the end of the request
         text = "".join(line.format(second=second, epoch=1772359200 + second + offset, **ROWS[0]) for second in range(50))
-        assert logs.preview(BytesIO(text.encode()), "log").mapping.time == column
+        mapping = logs.preview(BytesIO(text.encode()), "log").mapping
+        assert (mapping.time, mapping.upstream) == (column, "$upstream_response_time")
 
 
 def test_what_the_proxy_answered_itself_is_left_out_but_its_refusals_stay():
