@@ -14,6 +14,7 @@ from simulator.scenarios.checked import check_stored_size, checked, dotted, load
 from simulator.scenarios.content import (  # noqa: F401  some are only passed on
     Beat, Hints, Label, Lane, Line, Lines, Part, Points, Prose, Proses, ScheduledAction, Turn, in_language, localized_lanes)
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.positions import Positions
 from simulator.scenarios.proxy_origin import ProxyOrigin
 from simulator.scenarios.size import check_size
 from simulator.scenarios.stories import borrowed
@@ -34,7 +35,7 @@ class ScenarioDocument(Part):
     `order` is the place in the gallery, `compare` the lanes of a Comparison that the Scenario suggests, `objective` its
     SLO, against which its load is checked. `beats` tell its story, in order of time; the last may ask for something.
     `keep_beats` keeps the beats of a built-in Scenario although the setup differs from the one that they were written for.
-    `proxy` describes the proxy configuration that the options were read from.
+    `proxy` describes the proxy configuration that the options were read from. `positions` places a diagram's components.
     After `parse`, `config` is canonical: every default is spelled out, so equal set-ups are equal.
     """
 
@@ -56,6 +57,7 @@ class ScenarioDocument(Part):
     beats: list[Beat] | None = Field(default=None, min_length=1, max_length=MAX_BEATS)
     keep_beats: bool | None = None
     proxy: ProxyOrigin | None = None
+    positions: Positions | None = None
     _options: Any = PrivateAttr(default=None)
     _replays: Any = PrivateAttr(default=None)
     _deeds: Any = PrivateAttr(default=None)

@@ -36,6 +36,11 @@ def _price() -> float:
                     about=N_("Per instance, in any currency."))
 
 
+def _guessed() -> list[str]:
+    return quantity([], N_("Guessed values"), max_length=20, only_set=True, about=N_(
+        "Names of the options whose values an import had to guess, such as “cores”. Results that depend on them say so."))
+
+
 class Ask(Option, title=N_("Request")):
     __doc__ = N_("A type of request that the clients send.")
 
@@ -67,6 +72,7 @@ class Clients(Option, title=N_("Clients")):
     skew: float = quantity(0.8, N_("Skew"), ge=0, le=5,
                            about=N_("Zipf exponent of key popularity. 0: uniform; 1: the second most popular key is requested half as "
                                     "often as the most popular, and so on."))
+    guessed: list[str] = _guessed()
 
 
 class Endpoint(Option, title=N_("Endpoint")):
@@ -104,6 +110,7 @@ class ServicePart(Option, title=N_("Service")):
         "A duplicate that arrives after the key expires is executed again. Empty: keys never expire."))
     endpoints: list[Endpoint] = quantity([Endpoint()], N_("Endpoints"), min_length=1, max_length=50)
     price: float = _price()
+    guessed: list[str] = _guessed()
 
     @property
     def calls_in_memory(self) -> int | None:
@@ -125,6 +132,7 @@ class BalancerPart(Option, title=N_("Load balancer")):
     work: Service = quantity(DeterministicService(mean_ms=0.05), N_("CPU time per call"))
     zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = _price()
+    guessed: list[str] = _guessed()
 
 
 class CachePart(Option, title=N_("Cache")):
@@ -150,6 +158,7 @@ class CachePart(Option, title=N_("Cache")):
                                  about=N_("While the cache is down, services and functions call its backend directly."))
     zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = _price()
+    guessed: list[str] = _guessed()
 
 
 class StorePart(Option, title=N_("Database")):
@@ -171,6 +180,7 @@ class StorePart(Option, title=N_("Database")):
     failover_s: float = quantity(10.0, N_("Failover time"), "s", ge=0, le=86_400)
     zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = _price()
+    guessed: list[str] = _guessed()
 
 
 class QueuePart(Option, title=N_("Queue")):
@@ -199,6 +209,7 @@ class QueuePart(Option, title=N_("Queue")):
         "Fraction of messages that are delivered again after being processed. Empty: none."))
     zone: int = quantity(1, N_("Zone"), ge=1, le=16)
     price: float = _price()
+    guessed: list[str] = _guessed()
 
 
 class FunctionPart(Option, title=N_("Function")):
@@ -255,6 +266,7 @@ class FunctionPart(Option, title=N_("Function")):
     price_ready_busy_gb_s: float = quantity(0.0000097222, N_("Duration price per GB-second (provisioned)"), ge=0, le=1000,
                                             source=f"{LAMBDA}, pricing, US East", about=N_(
                                                 "An additional charge while a provisioned environment is busy."))
+    guessed: list[str] = _guessed()
 
     @field_validator("aim_share")
     @classmethod
@@ -307,6 +319,7 @@ class GatewayPart(Option, title=N_("Gateway")):
         "CPU time spent authenticating each request. Requests without credentials are rejected. Empty: no authentication."))
     zone: int = quantity(0, N_("Zone"), ge=0, le=16, about=N_("0: instances are spread across all zones."))
     price: float = _price()
+    guessed: list[str] = _guessed()
 
     @field_validator("sheds_from")
     @classmethod
