@@ -31,6 +31,7 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
                     GET /compare/<uuid>/?t=4.21  two to four lanes
     title       of the run or the comparison
     runs        [RUN, ...] for the mirror without a script
+    editable    whether the viewer may edit the setup on the stage, if the system has a workbench
     page_data   {"who", "socket", "runs": [RUN, ...] (by lane), "comparison": null | COMPARISON,
                  "system": SYSTEM, "system_module": its own module in the browser (see system_modules.py) | null,
                  "t_ns": int | null, "scenario": CARD | null, "beats": [BEAT, ...], "first": [SEGMENT | null, ...] (by lane),
@@ -235,12 +236,14 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
     if system is None:
         raise Mistake("system", custom_systems.unknown(lanes[0]["system"]), status=409)
     t_ns = start_ns(request.GET.get("t"), lanes[0]["duration_ns"])
+    challenge = None if comparison else attempt_json(rows[0], who)
+    editable = who.may_create and not (comparison or challenge or service.hides_bug(rows[0], who))
     return render(request, "stage.html", {
-        "title": (together or lanes[0])["title"], "runs": lanes,
+        "title": (together or lanes[0])["title"], "runs": lanes, "editable": editable,
         "page_data": data_of(
             request, runs=lanes, comparison=together, system=system, trial=None if comparison else trial(rows[0], system, who),
-            loopback=on_loopback(request), system_module=system_module(lanes[0]["system"]), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
-            challenge=None if comparison else attempt_json(rows[0], who), reworded=reworded_sentences(lanes[0]["system"]),
+            loopback=on_loopback(request), system_module=system_module(lanes[0]["system"], editable), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
+            challenge=challenge, reworded=reworded_sentences(lanes[0]["system"]),
             scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else shown.told_by(rows[0], who), beats=[] if comparison or lanes[0]["outdated"] else service.redact(shown.story(rows[0]), rows[0], who)),
     })
 

@@ -3,6 +3,7 @@
 A system's folder, `static/distviz/systems/<key>/`, may hold these entry points:
 
     <key>.js, stage.css             the stage (see static/distviz/stage/adapters.js)
+    workbench.js, workbench.css     replaces <key>.js for a single run whose setup the viewer may edit on the stage
     thumbnail.js, thumbnail.css     the picture and the facts on a scenario's card
     editor.js, editor.css           custom controls of the setup form
 
@@ -21,14 +22,15 @@ def system_file(key: str, filename: str) -> str | None:
     return _existing(f"distviz/systems/{key}/{filename}")
 
 
-def system_entry(key: str) -> str | None:
+def system_entry(key: str, editable: bool = False) -> str | None:
     """The name of the module that adapts the stage to the system, or None if it uses the stage of its kernel unchanged."""
-    return _existing(f"distviz/systems/{key}.js") or system_file(key, f"{key}.js")
+    workbench = system_file(key, "workbench.js") if editable else None
+    return workbench or _existing(f"distviz/systems/{key}.js") or system_file(key, f"{key}.js")
 
 
-def system_module(key: str) -> str | None:
-    """The URL of `system_entry(key)`."""
-    name = system_entry(key)
+def system_module(key: str, editable: bool = False) -> str | None:
+    """The URL of `system_entry(key, editable)`."""
+    name = system_entry(key, editable)
     return static(name) if name else None
 
 

@@ -16,6 +16,7 @@ from simulator.web.hunts import pages as hunt_pages
 from simulator.web.lessons import pages as lesson_pages
 from simulator.web.sharing import embed
 from simulator.web.signing import SignIn
+from simulator.web.workbench import pages as workbench_pages
 
 admin.autodiscover()
 
@@ -25,6 +26,7 @@ urlpatterns = [
     path("search-index/", home.index, name="search-index"),
     path("demonstration/", home.demonstrate, name="demonstration"),
     path("scenarios/<slug:key>/", pages.scenario, name="scenario"),
+    path("draw/", workbench_pages.draw, name="draw"),
     path("runs/", pages.runs, name="runs"),
     path("runs/<uuid:id>/", pages.run, name="run"),
     path("compare/new/", pages.compare_new, name="compare-new"),

@@ -34,6 +34,7 @@ def run_json(run: Run, who: Who) -> dict:
         "segments": run.segment_count, "progress_ns": run.progress_ns,
         "parent": run.parent_id and str(run.parent_id), "branch_at_ns": run.branch_at_ns,
         "journal": run.journal, "actions": run.document["actions"], "config": run.document["config"],
+        "positions": run.document.get("positions"),
         "nodes": nodes_of(run.document), "chosen": told_each(chosen_of(run.document)),
         "comparison": run.comparison_id and str(run.comparison_id), "lane": run.lane, "lane_title": run.lane_title,
         "digest": run.digest or None, "summary": summary(run), "error": told(run.error) or None,

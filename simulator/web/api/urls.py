@@ -10,6 +10,7 @@ from simulator.web.hunts import api as hunts
 from simulator.web.recordings import api as recordings, proxy_api
 from simulator.web.runs import api as runs, comparisons_api as comparisons, exports_api as exports
 from simulator.web.sharing import api as sharing
+from simulator.web.workbench import api as workbench
 
 urlpatterns = [
     path("", docs.Root.as_view(), name="api"),
@@ -27,6 +28,7 @@ urlpatterns = [
     path("runs/<uuid:id>/anew/", runs.Anew.as_view()),
     path("runs/<uuid:id>/branch/", runs.Branch.as_view()),
     path("runs/<uuid:id>/cancel/", runs.Cancel.as_view()),
+    path("runs/<uuid:id>/layout/", workbench.Layout.as_view()),
     path("runs/<uuid:id>/segments/", runs.Segments.as_view()),
     path("runs/<uuid:id>/segments/<int:number>/", runs.OneSegment.as_view(), name="api-segment"),
     path("runs/<uuid:id>/summary/", runs.Summary.as_view()),

@@ -22,10 +22,11 @@ def preload(*modules: str) -> SafeString:
 
 
 @register.simple_tag
-def preload_stage(key: str, kernel: str) -> SafeString:
-    """Preload links for the stage of the system `key`, and the system's stylesheet."""
-    entries = filter(None, [MAIN, STAGES.get(kernel), system_entry(key)])
-    return _preloads(*with_imports(*entries)) + _stylesheet(key, "stage")
+def preload_stage(key: str, kernel: str, editable: bool = False) -> SafeString:
+    """Preload links for the stage of the system `key`, and the system's stylesheets."""
+    entries = filter(None, [MAIN, STAGES.get(kernel), system_entry(key, editable)])
+    sheets = ["stage", "editor", "workbench"] if editable and system_file(key, "workbench.js") else ["stage"]
+    return _preloads(*with_imports(*entries)) + _joined(_stylesheet(key, name) for name in sheets)
 
 
 @register.simple_tag

@@ -5,25 +5,28 @@ import { keyLabel } from "../lib/keys.js";
 import { t } from "../lib/text.js";
 import { choiceText, fitsPattern, isText, possible } from "./actions.js";
 
-/** Shown while desk.menu holds {target, x, y, kind}; with `kind` it begins with what that Action takes. */
+/** Shown while desk.menu holds {target, x, y, kind}; with `kind` it begins with what that Action takes. A workbench adds a `title` and
+ *  `commands`, [{title, about, shortcut, run}], which come first; its `target` may be null. */
 export function Menu({ desk, acting }) {
   const open = desk.menu.value;
   return open ? html`<${OpenMenu} key=${`${JSON.stringify(open.target)}/${open.kind}`} desk=${desk} acting=${acting} ...${open} />` : null;
 }
 
-function OpenMenu({ desk, acting, target, x, y, kind }) {
+function OpenMenu({ desk, acting, target, x, y, kind, title, commands = [] }) {
   const box = useRef(null);
-  const entries = possible(desk, target);
+  const own = commands.map((command) => ({ ...command, spec: { kind: command.title, shortcut: command.shortcut, params: [] } }));
+  const entries = [...own, ...(target ? possible(desk, target) : []).map((offer) => (title ? { about: desk.kernel.titleOf(desk, target), ...offer } : offer))];
   const [chosen, setChosen] = useState(entries.find(({ spec, reason }) => spec.kind === kind && !reason) ?? null);
   const close = useClosing(desk, box);
   usePlace(box, x, y, chosen);
   const run = (offer, params = offer.params ?? {}) => {
     close();
-    acting.act({ kind: offer.spec.kind, target: offer.target, params });
+    if (offer.run) offer.run();
+    else acting.act({ kind: offer.spec.kind, target: offer.target, params });
   };
   const choose = (offer) => (offer.spec.params.length && !offer.params ? setChosen(offer) : run(offer));
   return html`<div class="menu" ref=${box} data-typing=${chosen ? "" : null}>
-    <p class="menu-title" id="menu-title">${Object.keys(target).length ? desk.kernel.titleOf(desk, target) : t("The whole system")}<span>${desk.kernel.condition(desk, target)}</span></p>
+    <p class="menu-title" id="menu-title">${title ?? (Object.keys(target).length ? desk.kernel.titleOf(desk, target) : t("The whole system"))}<span>${!title && desk.kernel.condition(desk, target)}</span></p>
     ${chosen
       ? html`<${Params} system=${desk.system} spec=${chosen.spec} run=${(params) => run(chosen, params)} back=${() => setChosen(null)} />`
       : html`<div role="menu" aria-labelledby="menu-title" onKeyDown=${walk}>

@@ -3,7 +3,7 @@
 import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from "../lib/html.js";
 import { keyLabel } from "../lib/keys.js";
 import { t } from "../lib/text.js";
-import { commands, targetCommands } from "./commands.js";
+import { commands, selected, targetCommands } from "./commands.js";
 
 const SHOWN = 12;
 
@@ -57,7 +57,7 @@ function Row({ id, command, chosen, run, point }) {
 
 /** What can be done to what is selected, the general commands, then the system's and every other node's. */
 function everything(desk, acting) {
-  const chosen = desk.selection.peek();
+  const chosen = selected(desk);
   const others = desk.kernel.nodes(desk).filter((node) => node !== chosen?.node);
   const first = chosen ? targetCommands(desk, acting, chosen) : [];
   const whole = targetCommands(desk, acting, desk.kernel.whole);
@@ -68,7 +68,7 @@ function everything(desk, acting) {
 
 /** Commands that hold every word typed; the shorter the title, the earlier among equals. */
 function matching(all, query) {
-  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean).map((word) => (word === "kill" ? "crash" : word));
   if (words.length === 0) return [...all.filter(({ reason }) => !reason), ...all.filter(({ reason }) => reason)].slice(0, SHOWN * 2);
   const hits = all.filter(({ title }) => words.every((word) => title.toLowerCase().includes(word)));
   return hits.sort((a, b) => (a.reason ? 1 : 0) - (b.reason ? 1 : 0) || a.title.length - b.title.length).slice(0, SHOWN);

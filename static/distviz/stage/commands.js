@@ -29,6 +29,7 @@ export function commands(desk, acting) {
     ...zoomCommands(desk),
     ...storyCommands(desk),
     ...challengeCommands(desk),
+    ...(desk.workbench?.commands() ?? []),
     ["slower", ["["], t("Slower"), () => desk.slower()],
     ["faster", ["]"], t("Faster"), () => desk.faster()],
     ["auto", [], t("Auto speed: slows down at key events and speeds up between them"), () => desk.setSpeed(AUTO)],
@@ -87,7 +88,7 @@ export function keyOf({ shortcut }) {
 
 /** The table of keys for lib/keys.js. */
 export function keyTable(desk, acting) {
-  if (desk.dialog.peek()) return {}; // the keys belong to the dialog
+  if (desk.dialog.peek() || desk.blank) return {}; // the keys belong to the dialog, or there is nothing to play
   const table = {};
   for (const spec of desk.system.actions) {
     if (spec.shortcut && !desk.readOnly) table[keyOf(spec)] = () => pressed(desk, acting, keyOf(spec));
@@ -98,8 +99,13 @@ export function keyTable(desk, acting) {
   return table;
 }
 
+/** The target of actions: the selection, or on a workbench an instance of the selected component. */
+export function selected(desk) {
+  return desk.selection.peek() ?? desk.workbench?.target() ?? null;
+}
+
 /** The key of an Action: done to `target`, or to the system where the Action has no target. */
-function pressed(desk, acting, name, target = desk.selection.peek()) {
+function pressed(desk, acting, name, target = selected(desk)) {
   const offered = [...(target ? targetCommands(desk, acting, target) : []), ...targetCommands(desk, acting, desk.kernel.whole)];
   const meant = offered.filter(({ keys }) => keys.includes(name));
   const works = meant.find(({ reason }) => !reason);
@@ -108,7 +114,7 @@ function pressed(desk, acting, name, target = desk.selection.peek()) {
 }
 
 /** Open the menu of `target` (what is selected, else the whole system) in the middle of the page. */
-export function openMenu(desk, target = desk.selection.peek() ?? desk.kernel.whole, kind = undefined) {
+export function openMenu(desk, target = selected(desk) ?? desk.kernel.whole, kind = undefined) {
   desk.menu.value = { target, kind, x: innerWidth / 2 - 140, y: innerHeight / 3 };
 }
 

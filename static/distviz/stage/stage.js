@@ -48,7 +48,7 @@ const LessonDialog = new LazyModule(() => import("../lesson/dialog.js")).compone
 export function start(root, data, kernel) {
   setFieldLabels(kernel.fieldLabels?.());
   setRewordedSentences(data.reworded);
-  const desk = new Desk(data, kernel);
+  const desk = new Desk(kernel.prepare?.(data) ?? data, kernel);
   desk.story = new Story(desk, data.beats ?? []);
   const asked = data.asked ?? new URLSearchParams(location.search);
   const heard = {
@@ -56,6 +56,7 @@ export function start(root, data, kernel) {
       if (desk.begunAnew(run)) return location.reload();
       desk.news(run);
       acting.news(run);
+      desk.workbench?.news(run);
       desk.lesson?.run(run);
     },
     branch: (message) => acting.branched(message),
@@ -65,6 +66,7 @@ export function start(root, data, kernel) {
     stored: () => {
       desk.findPace();
       acting.stored();
+      desk.workbench?.stored();
       desk.lesson?.stored();
     },
   };
@@ -74,7 +76,8 @@ export function start(root, data, kernel) {
   giveAddresses(desk, data.address);
   const pictures = [];
   root.textContent = "";
-  desk.lanes.peek().forEach(({ run, store }, index) => feeder.watch(run.id, store, data.first?.[index])); // what is missing travels meanwhile
+  desk.lanes.peek().forEach(({ run, store }, index) => run.id && feeder.watch(run.id, store, data.first?.[index])); // what is missing travels meanwhile
+  kernel.attach?.(desk, acting, pictures);
   render(html`<${Stage} desk=${desk} acting=${acting} pictures=${pictures} />`, root);
   startLoop(desk, pictures, feeder);
   listen(document, () => keyTable(desk, acting));
@@ -121,10 +124,16 @@ function titleFollows(desk) {
   });
 }
 
+/** The panels that a system may replace. */
+function panelsOf({ kernel }) {
+  return { Trail, VerdictStrip, Lane, Inspector, ...kernel.panels };
+}
+
 function Stage({ desk, acting, pictures }) {
   const wide = useMedia(WIDE);
   const inspecting = useMemo(() => signal(wide), []);
   const lanes = desk.lanes.value;
+  const panels = panelsOf(desk);
   // On a narrow screen the inspector is a sheet that comes up for what was selected.
   useEffect(() => {
     let timer = null;
@@ -135,9 +144,9 @@ function Stage({ desk, acting, pictures }) {
       if (desk.selection.value && own && !matchMedia(WIDE).matches) timer = setTimeout(() => (inspecting.value = true), SHEET_MS);
     });
   }, []);
-  return html`<div class=${`stage ${desk.readOnly ? "only-shows" : ""}`} data-lanes=${lanes.length}>
+  return html`<div class=${`stage ${desk.readOnly ? "only-shows" : ""}`} data-lanes=${lanes.length} data-blank=${desk.blank ? "" : null}>
     <header class="stage-head">
-      <${Trail} desk=${desk} acting=${acting} />
+      <${panels.Trail} desk=${desk} acting=${acting} />
       <${Tabs} desk=${desk} />
       <${Progress} runs=${lanes.map(({ run }) => run)} />
       <${Tools} desk=${desk} acting=${acting} inspecting=${inspecting} />
@@ -145,12 +154,12 @@ function Stage({ desk, acting, pictures }) {
     ${desk.lesson && html`<${LessonStrip} desk=${desk} />`}
     <div class="stage-body">
       <div class="stage-main">
-        <${VerdictStrip} desk=${desk} acting=${acting} />
+        <${panels.VerdictStrip} desk=${desk} acting=${acting} />
         <${Views} desk=${desk} acting=${acting} pictures=${pictures} />
       </div>
       <${StoryPanel} desk=${desk} acting=${acting} />
       ${desk.challenge && html`<${Guard} View=${ChallengePanel} given=${{ desk }} title=${desk.challenge.title} />`}
-      <${Inspector} desk=${desk} open=${inspecting} />
+      <${panels.Inspector} desk=${desk} open=${inspecting} />
     </div>
     <${Transport} desk=${desk} acting=${acting} />
     <${Menu} desk=${desk} acting=${acting} />
@@ -175,7 +184,7 @@ function Tools({ desk, acting, inspecting }) {
     aria-pressed=${pressed} onClick=${press}>${icon(name)}</button>`;
   const [other] = alternatives(desk);
   const lone = desk.lanes.value.length === 1;
-  return html`<div class="stage-tools" role="group" aria-label=${t("Tools")}>
+  return html`<div class="stage-tools" inert=${desk.blank} role="group" aria-label=${t("Tools")}>
     ${other && html`<button type="button" class="button small stage-compare" title=${t("Compare side by side with: {choice}", { choice: other.title })} onClick=${() => compareWith(desk, other)}>${t("Compare")}</button>`}
     ${!other && lone && desk.scenario?.compare_url && html`<a class="button small stage-compare" href=${desk.scenario.compare_url}>${t("Compare")}</a>`}
     ${hunt && html`<a class="button quiet icon" href=${hunt} aria-label=${t("Hunt: search other seeds for violations")} title=${t("Hunt: search other seeds for violations")}>${icon("target")}</a>`}
@@ -201,7 +210,7 @@ function Tabs({ desk }) {
     desk.tab.value = tabs[(at + step + tabs.length) % tabs.length].key;
     requestAnimationFrame(() => document.getElementById(`tab-${desk.tab.peek()}`)?.focus());
   };
-  return html`<div class="tabs" role="tablist" aria-label=${t("Views")} onKeyDown=${walk}>
+  return html`<div class="tabs" inert=${desk.blank} role="tablist" aria-label=${t("Views")} onKeyDown=${walk}>
     ${tabs.map(({ key, title }) => html`<button type="button" role="tab" key=${key} id=${`tab-${key}`} aria-controls=${`view-${key}`} aria-selected=${key === current ? "true" : "false"}
       tabindex=${key === current ? "0" : "-1"} onPointerEnter=${() => loadView(desk.kernel, key)} onClick=${() => (desk.tab.value = key)}>${title}</button>`)}
   </div>`;
@@ -223,7 +232,7 @@ function Views({ desk, acting, pictures }) {
   const guarded = (View, given) => html`<${Guard} View=${View} given=${given} title=${views(desk).find(({ key }) => key === current).title} />`;
   useEffect(() => loadView(kernel, current), [current]);
   return html`<div class="views">
-    ${view("topology", html`<div class="lanes">${lanes.map((_, index) => html`<${Lane} key=${index} desk=${desk} acting=${acting} index=${index} pictures=${pictures} />`)}</div>
+    ${view("topology", html`<div class="lanes">${lanes.map((_, index) => html`<${panelsOf(desk).Lane} key=${index} desk=${desk} acting=${acting} index=${index} pictures=${pictures} />`)}</div>
       ${kernel.Beside && html`<${kernel.Beside} desk=${desk} />`}`)}
     ${kernel.tabs().map(({ key, View }) => view(key, current === key && guarded(View, { desk, acting })))}
     ${view("charts", current === "charts" && guarded(Charts, { lanes: desk.lanes, cursor, readout: desk.readout, frames: () => desk.frames(), seek, kernel, system }))}

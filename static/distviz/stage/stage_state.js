@@ -78,6 +78,11 @@ export class Desk {
     this.seek(t_ns ?? 0);
   }
 
+  /** Whether the stage has no run yet, but only a stand-in without an id: an empty workbench. */
+  get blank() {
+    return this.lanes.value[0].run.id === null;
+  }
+
   get readOnly() {
     return this.reader !== null;
   }

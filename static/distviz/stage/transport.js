@@ -13,7 +13,7 @@ import { Timeline } from "./timeline.js";
 import { ZoomButtons } from "./timeline_span.js";
 
 export function Transport({ desk, acting }) {
-  return html`<section class="transport" aria-label=${t("Playback")}>
+  return html`<section class="transport" inert=${desk.blank} aria-label=${t("Playback")}>
     <${StoryMarks} desk=${desk} />
     <${Timeline} desk=${desk} />
     <div class="transport-bar">

@@ -9,7 +9,8 @@ import { openMenu } from "./commands.js";
 import { concluded, statusAt } from "./status_line.js";
 import { alternatives, compareWith } from "./alternatives.js";
 
-export function VerdictStrip({ desk, acting }) {
+/** `first`: {title, run}, a more specific step that a system offers before the usual one. */
+export function VerdictStrip({ desk, acting, first = null }) {
   const now_ns = desk.readout;
   const current = useMemo(() => computed(() => {
     const lanes = desk.lanes.value;
@@ -22,6 +23,7 @@ export function VerdictStrip({ desk, acting }) {
     <p title=${current && sentences(current.words, current.more)}>${current?.words}${current?.more && html` <span>${current.more}</span>`}</p>
     ${warnings > 0 && desk.tab.value !== "results" && html`<button type="button" class="tag unknown"
       onClick=${() => (desk.tab.value = "results")}>${tn("{count} warning", "{count} warnings", warnings, { count: warnings })}</button>`}
+    ${first && html`<button type="button" class="button small primary" onClick=${first.run}>${first.title}</button>`}
     ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
   </div>`;
 }
@@ -48,7 +50,7 @@ function nextStep(desk, acting, { next, remedy, leader, level }) {
   if (other) return { title: alternativeText(other), run: () => compareWith(desk, other) };
   if (barred(desk)) return null;
   if (remedy) return { title: remedy.title, run: () => acting.act(remedy.action) };
-  if (level) return results;
+  if (level && !desk.workbench) return results;
   if (leader) return { title: t("Crash {node}", { node: leader }), run: () => acting.act({ kind: "crash", target: leader }) };
   return { title: t("Inject a fault…"), run: () => openMenu(desk) };
 }

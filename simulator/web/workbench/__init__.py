@@ -1,0 +1,1 @@
+"""The architecture workbench: its empty page, and saving the layout of a run."""
