@@ -9,6 +9,7 @@ from simulator.importers.compose import read_compose, scenario_of_compose
 from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.logs.lines import Limits, decoded
 from simulator.importers.traces import call_graph, read_traces, scenario_of_traces
+from simulator.importers.traces.options import Cores, SamplingRate
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake, Phrase
 
@@ -37,10 +38,15 @@ def kind_of_file(file: BinaryIO, filename: str) -> Kind | None:
     return "traces" if any(keys <= names for keys in _SPANS) else None
 
 
-def scenario_of_file(file: BinaryIO, filename: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
-    """The scenario document for a trace export or Compose file, and caveats for the user. Raises Mistake for an invalid file."""
+def scenario_of_file(file: BinaryIO, filename: str, *, cores: Cores = None,
+                     sampling_rate: SamplingRate = None) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+    """The scenario document for a trace export or Compose file, and caveats for the user. Raises Mistake for an invalid file.
+
+    `cores` and `sampling_rate` apply to traces only.
+    """
     name = _ENDINGS.sub("", "".join(character for character in filename if character.isprintable())).strip() or "file"
-    document, remarks = _BUILDERS[kind_of_file(file, filename) or "traces"](file, name)
+    kind = kind_of_file(file, filename) or "traces"
+    document, remarks = _of_traces(file, name, cores, sampling_rate) if kind == "traces" else _BUILDERS[kind](file, name)
     try:
         parse(dict(document))
     except Mistake as invalid:
@@ -49,10 +55,10 @@ def scenario_of_file(file: BinaryIO, filename: str) -> tuple[ImportedScenario, t
     return document, remarks
 
 
-def _of_traces(file: BinaryIO, name: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+def _of_traces(file: BinaryIO, name: str, cores: Cores, sampling_rate: SamplingRate) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     traces = read_traces(file)
     graph = call_graph(traces.spans)
-    return scenario_of_traces(graph, name), (*traces.remarks, *graph.remarks)
+    return scenario_of_traces(graph, name, cores=cores, sampling_rate=sampling_rate), (*traces.remarks, *graph.remarks)
 
 
 def _of_compose(file: BinaryIO, name: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
@@ -60,5 +66,4 @@ def _of_compose(file: BinaryIO, name: str) -> tuple[ImportedScenario, tuple[Phra
     return scenario_of_compose(composition, name), composition.remarks
 
 
-_BUILDERS: dict[Kind, Callable[[BinaryIO, str], tuple[ImportedScenario, tuple[Phrase, ...]]]] = {"traces": _of_traces,
-                                                                                                 "compose": _of_compose}
+_BUILDERS: dict[Kind, Callable[[BinaryIO, str], tuple[ImportedScenario, tuple[Phrase, ...]]]] = {"compose": _of_compose}

@@ -22,6 +22,7 @@ from simulator.importers.diagram.common import (
 from simulator.importers.traces.diagram import Diagram
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
+from simulator.importers.traces.options import Cores, SamplingRate, cores_by_component, parse_cores, parse_sampling_rate
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.play import prepare
@@ -48,11 +49,18 @@ class Rate(NamedTuple):
     measured: bool
 
 
-def scenario_of_traces(graph: CallGraph, name: str) -> ImportedScenario:
+def scenario_of_traces(graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None) -> ImportedScenario:
     """The scenario document (for `parse`) of a call graph, titled after `name`. Raises Mistake if no valid diagram can be built."""
     entries = _entries(graph)
     root_requests, rate = sum(graph.endpoints[key].root_requests for key in entries), _rate(graph, entries)
+    rate = Rate(rate.per_s / (parse_sampling_rate(sampling_rate) or 1.0), True) if rate.measured else rate
     diagram = Diagram(graph, rate.per_s / root_requests)
+    services = [service for service, kind in graph.kinds.items() if kind == "service"]
+    given = cores_by_component(parse_cores(cores), services, graph.kinds)
+    counts = {name: given[key[0]] for key, (name, _endpoint) in diagram.targets.items() if key[0] in given}
+    for part in diagram.components:
+        if "cores" in part:
+            part |= {"cores": counts[str(part["name"])]} if part["name"] in counts else {"guessed": ["cores"]}
     client_specs = clients([(*diagram.targets[key], graph.endpoints[key].root_requests) for key in entries], rate.per_s)
     called = [(client["name"], request["part"]) for client in client_specs for request in client["asks"]]
     components, links = [*client_specs, *diagram.components], diagram.links(called)

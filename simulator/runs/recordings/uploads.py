@@ -10,6 +10,7 @@ from django.utils.translation import gettext
 from simulator.engine.words import N_
 from simulator.importers import proxies, uploads
 from simulator.importers.diagram.common import ImportedScenario
+from simulator.importers.traces.options import Cores, SamplingRate
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
@@ -23,6 +24,9 @@ TIME_FACTOR = 3
 
 ADDRESS = "/api/recordings/architecture/"
 """The endpoint for traces and Compose files."""
+
+ACCEPTED_FIELDS = {"traces": ["cores", "sampling_rate"]}
+"""The optional fields of that endpoint, by the kind of file that they apply to."""
 
 PROXY_CONFIG = "proxy_config"
 NO_SETUP = LogSetup()
@@ -70,18 +74,26 @@ def store_replay(file: BinaryIO, filename: str, mapping: dict[str, object] | Non
 
 def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private") -> Scenario:
     """Build a scenario from traces or a Compose file, and save it for this user."""
+    return import_architecture(file, filename, who, visibility)[0]
+
+
+def import_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private", *, cores: Cores = None,
+                        sampling_rate: SamplingRate = None) -> tuple[Scenario, str]:
+    """Like store_architecture, with the kind of the file. `cores` and `sampling_rate` apply to the kinds in ACCEPTED_FIELDS."""
     needs_create(who)
-    document, remarks = _read(_scenario_of_file, file, filename)
+    kind, document, remarks = _read(_scenario_of_file, file, filename, cores, sampling_rate)
     for language, text in document["text"].items():
         with translation.override(language):
             document["text"][language] = " ".join([text, *(remark.say(gettext) for remark in remarks)])[:MAX_TEXT_LENGTH]
-    return save_scenario(dict(document), who, visibility=visibility)
+    return save_scenario(dict(document), who, visibility=visibility), kind
 
 
-def _scenario_of_file(file: BinaryIO, filename: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+def _scenario_of_file(file: BinaryIO, filename: str, cores: Cores,
+                      sampling_rate: SamplingRate) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
     if proxies.product_of(file, filename):
         raise Mistake("file", proxy_config.WRONG_ENDPOINT, status=415)
-    return uploads.scenario_of_file(file, filename)
+    kind = uploads.kind_of_file(file, filename) or "traces"
+    return kind, *uploads.scenario_of_file(file, filename, cores=cores, sampling_rate=sampling_rate)
 
 
 def _other_kind(file: BinaryIO, filename: str, mapping: dict[str, object] | None) -> str | None:

@@ -5,6 +5,7 @@ from drf_spectacular.utils import extend_schema_field
 from rest_framework import serializers as s
 
 from simulator.web.api.change_serializers import NANOSECONDS, ChangeShape, MeasureShape
+from simulator.web.recordings.architecture_serializers import TraceFields
 from simulator.web.recordings.proxy_serializers import WARNINGS, AdviceFields, LogSetupFields, ProxyReportShape
 
 VISIBILITIES = ("private", "unlisted", "public")
@@ -170,7 +171,7 @@ class NewRecording(LogSetupFields):
     visibility = s.ChoiceField(choices=VISIBILITIES, default="private")
 
 
-class NewArchitecture(s.Serializer):
+class NewArchitecture(TraceFields):
     """Jaeger, Zipkin or OpenTelemetry traces as JSON, or a Docker Compose file."""
 
     file = s.FileField()

@@ -8,7 +8,7 @@ from rest_framework.response import Response
 from simulator.runs import Mistake, access, service
 from simulator.runs.models import Recording
 from simulator.runs.recordings.proxy_config import LogSetup, proxy_file
-from simulator.runs.recordings.uploads import store_replay
+from simulator.runs.recordings.uploads import ACCEPTED_FIELDS, import_architecture, store_replay
 from simulator.web import lookup, shown
 from simulator.web.api import shapes
 from simulator.web.api.base import CONFIRM, PAGING, Api, checked, confirmed, paged
@@ -17,6 +17,8 @@ from simulator.web.api.schema import operation
 from simulator.web.api.throttles import Heavy
 from simulator.web.bodies import declared
 from simulator.web.recordings import budget
+from simulator.web.recordings.architecture_serializers import ImportFields
+
 
 class Upload(Api):
     """A multipart body whose file is spooled to disk, never held in memory."""
@@ -69,17 +71,22 @@ class Preview(Upload):
         return Response(shown.preview(wanted["file"], mapping(wanted), self.who, wanted.get("servers"), log_setup(wanted)))
 
 
+class ImportedArchitecture(ImportFields, shapes.WholeScenario):
+    """A scenario that was built from a file."""
+
+
 class Architecture(Upload):
     """A scenario built from traces or a Compose file."""
 
     @operation(
         N_("Create a custom scenario from traces or a Compose file."),
-        shapes.WholeScenario, 400, 413, 415, status=201, body=shapes.NewArchitecture)
+        ImportedArchitecture, 400, 413, 415, status=201, body=shapes.NewArchitecture)
     def post(self, request):
         access.needs_create(self.who)
         wanted = checked(shapes.NewArchitecture, request)
-        made = service.store_architecture(wanted["file"], wanted["file"].name, self.who, wanted["visibility"])
-        return Response(shown.whole_card(made, self.who), status=201)
+        made, kind = import_architecture(wanted["file"], wanted["file"].name, self.who, wanted["visibility"],
+                                         cores=wanted.get("cores"), sampling_rate=wanted.get("sampling_rate"))
+        return Response(shown.whole_card(made, self.who) | {"file_kind": kind, "accepts": ACCEPTED_FIELDS.get(kind, [])}, status=201)
 
 
 class OneRecording(Api):

@@ -1,0 +1,20 @@
+"""The fields with which an upload of traces states what the file lacks, and the response that says whether they applied."""
+
+from django.utils.translation import gettext_noop as N_
+from rest_framework import serializers as s
+
+
+class TraceFields(s.Serializer):
+    """Facts about a traced system. Other kinds of files ignore them."""
+
+    cores = s.CharField(required=False, allow_blank=True, max_length=10_000, help_text=N_(
+        "Traces only. The total number of cores of each service: one number, or numbers by service, as in orders=4, payments=2."))
+    sampling_rate = s.CharField(required=False, allow_blank=True, max_length=100, help_text=N_(
+        "Traces only. The fraction of requests that were traced, as in 0.1 or 10%."))
+
+
+class ImportFields(s.Serializer):
+    """What was imported."""
+
+    file_kind = s.CharField(help_text=N_("The kind of file: traces, compose or kubernetes."))
+    accepts = s.ListField(child=s.CharField(), help_text=N_("The optional form fields that apply to this kind of file."))
