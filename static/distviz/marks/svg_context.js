@@ -146,6 +146,11 @@ export class SvgContext {
     this.#put(`${same ? style : 'fill="none"'} ${this.#edge()}`);
   }
 
+  /** Strokes SVG path data, for which a canvas takes a Path2D. */
+  strokePathData(data) {
+    this.parts.push(`<path d="${data}" fill="none" ${this.#edge()}${this.#moved()}/>`);
+  }
+
   fillRect(x, y, width, height) {
     const { colour, alpha } = this.#colour(this.fillStyle);
     this.parts.push(`<${box(x, y, width, height)} fill="${colour}"${faded("fill-opacity", alpha)}${this.#moved()}/>`);

@@ -1,0 +1,122 @@
+// Draws a card in full detail, in world coordinates. Every card has the same anatomy; growth.js adds sections below it.
+
+import { CARD } from "./auto_layout.js";
+import { attackText, figuresOf, gaugeOf, guessedText } from "./card_model.js";
+import { padded } from "./geometry.js";
+import { KINDS } from "./icons.js";
+
+export const RADIUS = 10;
+const DOT = { radius: 3.6, step: 9.5 };
+const WHITE = "#ffffff";
+
+/** The fill and the border of a card. */
+export function frameStyle({ kind, tone, idle }, theme) {
+  if (kind === "attacker" && tone !== "bad") return { fill: theme.kinds.attacker[1] };
+  const fill = kind === "attacker" ? theme.kinds.attacker[1] : "raised";
+  if (tone === "down") return { fill: "stoppedSoft", stroke: "stopped", weight: 1.6, dash: [6, 4] };
+  if (tone) return { fill, stroke: tone === "bad" ? "failed" : "queued", weight: tone === "bad" ? 2.4 : 1.8 };
+  return { fill, stroke: "line2", weight: 1.2, dash: idle ? [4, 4] : undefined };
+}
+
+/** The positions [{instance, x, y, radius}] of the instance dots: beside the name if they fit there, else along the top edge. */
+export function dotsOf(pen, { name, kind, part, instances, box }) {
+  if (kind === "attacker" || part.kind === "clients" || part.kind === "function") return [];
+  const beside = box.width - 49 - 12 - pen.widthOf([[name, "", true]], 13.5) * 0.92;
+  const inline = instances.length * DOT.step <= beside;
+  const step = inline ? DOT.step : Math.max(4.5, Math.min(7.5, 114 / instances.length));
+  const shown = instances.length * step <= 114.01 ? instances : [...instances].sort((a, b) => (a.state === "up") - (b.state === "up")).slice(0, 25);
+  return shown.map((instance, index) => ({
+    instance, x: box.x + box.width - 14 - (shown.length - 1 - index) * step, y: box.y + (inline ? 18 : 7.5), radius: inline ? DOT.radius : step * 0.36, inline,
+  }));
+}
+
+export function drawCard(pen, card, marks) {
+  const { box, kind } = card;
+  const { fill, ...border } = frameStyle(card, pen.theme);
+  pen.within({ alpha: card.idle ? 0.55 : 1 }, () => {
+    for (const spread of [3.5, 2, 0.8]) pen.box(padded({ ...box, y: box.y + 1.5 }, spread), RADIUS + spread, { fill: "rgba(10, 14, 20, 0.028)" });
+    pen.box(box, RADIUS, { fill });
+    pen.within({ x: box.x, y: box.y, alpha: card.tone === "down" ? 0.6 : 1 }, () => {
+      drawHead(pen, card);
+      if (kind === "attacker") drawAttack(pen, card);
+      else if (card.drawBody) card.drawBody(pen);
+      else drawFigures(pen, card);
+    });
+    for (const section of card.sections) pen.within(section, () => section.draw(pen, section));
+    pen.box(box, RADIUS, border);
+    for (const dot of card.dots) drawDot(pen, dot, card, marks);
+  });
+}
+
+/** The badge on the top edge of a card, and the notes on its bottom edge. */
+export function drawBadges(pen, { box, badge, notes, part }) {
+  const guessed = guessedText(part);
+  const used = badge ? pen.pill(badge, box.x + 12, box.y - 7, { width: box.width - 24 }) + 4 : 0;
+  const mark = { text: guessed, fill: "surface", ink: "unknown", stroke: "wireWarn" };
+  const onTop = guessed && used + pen.pillWidth(mark, 10) <= box.width - 20;
+  if (onTop) pen.pill(mark, box.x + box.width - 10 - pen.pillWidth(mark, 10), box.y - 5, { size: 10 });
+  [...notes, ...(guessed && !onTop ? [mark] : [])].slice(0, 2).forEach((note, row) => {
+    pen.pill(note, box.x + 12, box.y + box.height + 4 + 20 * row, { size: 10.5, width: box.width - 24 });
+  });
+}
+
+export function drawTile(pen, kind, x, y, size) {
+  const [colour, soft] = kind === "attacker" ? [...pen.theme.kinds.attacker].reverse() : pen.theme.kinds[kind];
+  pen.box({ x, y, width: size, height: size }, size / 4, { fill: soft });
+  pen.icon(KINDS[kind].path, x + size * 0.156, y + size * 0.156, size * 0.688, colour, size < 24 ? 2.2 : 1.8);
+}
+
+function drawHead(pen, { name, kind, subtitle, dots, box }) {
+  const hostile = kind === "attacker";
+  const width = (box.width > CARD.width ? 190 : box.width) - 49 - 8;
+  drawTile(pen, kind, 10, 10, 32);
+  pen.text(name, 49, 23, { size: 13.5, bold: true, colour: hostile ? WHITE : "ink", width: dots[0]?.inline ? dots[0].x - box.x - 49 - 6 : width, least: 10.5 });
+  pen.text(subtitle, 49, 39, { colour: hostile ? "#f6d3d0" : "ink3", width });
+}
+
+function drawAttack(pen, card) {
+  const [title, explanation] = attackText(card);
+  pen.text(title, 12, 66, { size: 13.5, bold: true, colour: WHITE, width: CARD.width - 24 });
+  pen.wrap(explanation, CARD.width - 22).forEach((line, row) => pen.text(line, 12, 84 + 15 * row, { colour: "#f6d3d0", width: CARD.width - 22 }));
+}
+
+/** Rate, p99 and errors in three columns from `left` to `right`. */
+export function drawColumns(pen, card, left, right, y) {
+  const figures = figuresOf(card);
+  const widths = figures.map(([value]) => pen.widthOf([[value, "", true]], 13.5));
+  const size = Math.min(13.5, Math.floor((27 * (right - left - 12)) / (widths[0] + widths[1] + widths[2])) / 2);
+  const [first, second, third] = widths.map((width) => (width * size) / 13.5);
+  const middle = Math.min(Math.max((left + right) / 2, left + first + 6 + second / 2), right - third - 6 - second / 2);
+  figures.forEach(([value, caption, colour], column) => {
+    const [x, align] = [[left, "left"], [middle, "center"], [right, "right"]][column];
+    pen.text(value, x, y, { size, bold: true, colour, align });
+    pen.text(caption, x, y + 15, { align, width: (right - left) / 3 });
+  });
+}
+
+/** A bar with its caption and value, on the baseline `y`. */
+export function drawGauge(pen, { share, caption, value, colour, ink }, y) {
+  const used = pen.spans([[`${caption} `, "ink3"], [value, ink, true]], CARD.width - 12, y, { align: "right", width: 112 });
+  pen.bar({ x: 12, y: y - 7, width: Math.min(72, CARD.width - 32 - used), height: 6 }, [[Math.min(1, share ?? 0), colour]]);
+}
+
+function drawFigures(pen, card) {
+  drawColumns(pen, card, 12, CARD.width - 12, 64);
+  drawGauge(pen, gaugeOf(card), 101);
+}
+
+/** Serving: a disc. Starting: a ring. Draining: a half disc. Paused: two bars. Down: a cross. */
+function drawDot(pen, { instance: { id, state, slow, stalled }, x, y, radius }, { tone, bottleneck, reading }, marks) {
+  const colour = state === "unknown" ? "line2" : bottleneck ? "failed" : slow || stalled || (tone === "warn" && reading.blocked_on) ? "queued" : "accent";
+  const r = radius * 0.85;
+  if (state === "down") for (const side of [-r, r]) pen.line([[x - r, y - side], [x + r, y + side]], { stroke: "failed", weight: radius / 2, cap: "round" });
+  else if (state === "paused") for (const side of [-r / 2, r / 2]) pen.line([[x + side, y - radius], [x + side, y + radius]], { stroke: "queued", weight: radius / 2 });
+  else if (state === "starting" || state === "draining") pen.disc(x, y, r, { stroke: state === "starting" ? "accent" : "stopped", weight: 1.2 });
+  else pen.disc(x, y, radius, { fill: colour });
+  if (state === "draining") {
+    pen.context.beginPath();
+    pen.context.arc(x, y, r, 0, Math.PI);
+    pen.paint({ fill: "stopped" });
+  }
+  if (id && marks.nodes.has(id)) pen.disc(x, y, radius + 2.2, { stroke: "focus", weight: 1.5 });
+}

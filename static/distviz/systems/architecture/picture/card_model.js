@@ -1,0 +1,115 @@
+// What a card says about its component: its condition, its badges and its figures.
+
+import { number, short } from "../../../lib/format.js";
+import { t } from "../../../lib/text.js";
+import { TONES, durationText, errorTone, known, rateText, shareText } from "./figures.js";
+import { SIGNS, kindOf, kindTitle } from "./icons.js";
+
+const NO_READING = { instances: [] };
+const SLOW_MS = 1000;
+const WHITE = "#ffffff";
+
+/** {name, part, kind, reading, instances, subtitle, tone: "bad" | "warn" | "down" | null, badge, bottleneck, error, idle}.
+ *  `shown`: the frame, whose instance states are more recent than the last sample. */
+export function cardOf(part, readings, shown, draft) {
+  const idle = draft?.idle?.has(part.name) ?? false;
+  const found = idle ? undefined : readings?.components.get(part.name);
+  const reading = found?.kind === part.kind ? found : NO_READING;
+  const instances = instancesOf(part, reading, shown);
+  const { bottleneck, threats = [] } = (reading !== NO_READING && readings) || {};
+  const card = {
+    name: part.name, part, kind: kindOf(part), reading, instances, idle, error: draft?.errors?.get(part.name) ?? null,
+    bottleneck: bottleneck?.saturated && bottleneck.component === part.name ? bottleneck : null,
+    threat: threats.find(({ component, active }) => active && component === part.name) ?? null,
+  };
+  if (card.threat?.type === "stolen_tokens" && part.kind === "clients") card.kind = "attacker";
+  return { ...card, subtitle: subtitleOf(card), ...conditionOf(card) };
+}
+
+function instancesOf(part, reading, shown) {
+  if (reading === NO_READING) return Array.from({ length: Math.min(1000, part.instances ?? 1) }, () => ({ state: "unknown" }));
+  return reading.instances.map((instance) => {
+    const now = shown?.nodes[shown.index.get(instance.id)]?.state;
+    const changed = now && now !== instance.state && [now, instance.state].every((state) => ["up", "down", "paused"].includes(state));
+    return changed ? { ...instance, state: now } : instance;
+  }).filter(({ state }) => state !== "off" && state !== "removed");
+}
+
+function subtitleOf({ part, kind, reading, instances }) {
+  const { busy, starting, idle } = reading.function ?? {};
+  const count = { clients: part.people, function: busy + starting + idle }[part.kind] ?? (part.kind === "clients" ? 0 : instances.length);
+  return count > 0 ? `${kindTitle(kind)} × ${short(count)}` : kindTitle(kind);
+}
+
+/** The gravest thing that is wrong with the component. */
+function conditionOf({ reading, instances, bottleneck, threat, error, idle, kind }) {
+  const badge = (tone, text, sign, more) => ({ tone, badge: { text, sign, fill: TONES[tone]?.text, ...more } });
+  const attack = (text) => badge("bad", text, SIGNS.attack, { fill: "attack", ink: WHITE });
+  const count = (state) => instances.filter((instance) => instance.state === state).length;
+  if (error) return badge("bad", t("Error"), SIGNS.error);
+  if (idle) return { tone: null, badge: { text: t("not connected"), fill: "surface", ink: "ink2", stroke: "line2" } };
+  if (count("down") && count("down") === instances.length) return badge("down", t("Down"), SIGNS.down, { fill: "ink" });
+  if (count("paused") && count("paused") === instances.length) return badge("warn", t("Paused"), SIGNS.waiting);
+  if (reading.exhausted) return attack(t("Under attack"));
+  if (threat?.type === "byzantine") return attack(t("Byzantine replicas"));
+  if (reading.function?.throttled_per_s > 0) return badge("bad", t("Throttled"), SIGNS.bottleneck);
+  if (bottleneck) return badge("bad", t("Bottleneck"), SIGNS.bottleneck);
+  if (reading.stalled && kind !== "attacker" && kind !== "clients") return badge("warn", t("Stalled"), SIGNS.waiting);
+  if (count("down")) return badge("warn", t("{count} of {all} down", { count: count("down"), all: instances.length }), SIGNS.down);
+  if (instances.some(({ slow }) => slow)) return badge("warn", t("Slowed down"), SIGNS.slow);
+  const changing = count("starting") ? t("{count} starting", { count: count("starting") }) : count("draining") && t("{count} draining", { count: count("draining") });
+  return { tone: reading.blocked_on ? "warn" : null, badge: changing ? { text: changing, fill: "accentSoft", ink: "accent", stroke: "accent" } : null };
+}
+
+/** [[value, caption, colour]] for rate, p99 and errors. */
+export function figuresOf({ reading: { rate, p99_ms, errors }, bottleneck }) {
+  const plain = (value, colour = "ink") => (known(value) ? colour : "ink3");
+  return [
+    [rateText(rate), t("req/s"), plain(rate)],
+    [durationText(p99_ms), "p99", plain(p99_ms, bottleneck || (p99_ms >= SLOW_MS && errors > 0.1) ? "failed" : p99_ms >= SLOW_MS ? "unknown" : "ink")],
+    [shareText(errors), t("errors"), plain(errors, TONES[errorTone(errors)].text)],
+  ];
+}
+
+/** {share, caption, value, colour: of the bar, ink: of the value}: utilisation, or for clients their success rate. */
+export function gaugeOf({ part, reading: { errors, utilisation, resource }, bottleneck }) {
+  if (part.kind === "clients") {
+    const share = known(errors) ? 1 - errors : null;
+    return { share, caption: t("success"), value: shareText(share), colour: "ok", ink: known(share) ? "ink" : "ink3" };
+  }
+  const tone = bottleneck && utilisation > 0.9 ? "bad" : utilisation >= 0.85 ? "warn" : null;
+  return {
+    share: utilisation, caption: resource === "concurrency" || part.kind === "function" ? t("of limit") : t("CPU"),
+    value: shareText(known(utilisation) ? Math.round(utilisation * 100) / 100 : null),
+    colour: TONES[tone]?.mark ?? "accent", ink: TONES[tone]?.text ?? (known(utilisation) ? "ink" : "ink3"),
+  };
+}
+
+/** The number of requests that wait at the component; for a message queue, its backlog. */
+export function queuedOf({ part, reading }) {
+  return part.kind === "clients" ? 0 : Math.round((part.kind === "queue" ? reading.backlog : null) ?? reading.queued ?? 0);
+}
+
+export function queuedText(count) {
+  return t("{count} queued", { count: count < 100_000 ? number(count) : short(count) });
+}
+
+/** "cores guessed", or "" if nothing is. */
+export function guessedText({ guessed = [] }) {
+  if (!guessed.length) return "";
+  const single = { cores: t("cores guessed"), instances: t("instances guessed"), arrivals: t("load guessed"), endpoints: t("work guessed") }[guessed[0]];
+  return guessed.length > 1 ? t("{count} values guessed", { count: guessed.length }) : single ?? t("1 value guessed");
+}
+
+/** [title, explanation] of what an attacker does. */
+export function attackText({ part, reading, threat }) {
+  const configured = part.stalls ? "slowloris" : part.resets ? "rapid_reset" : "flood";
+  return {
+    syn_flood: [t("SYN flood"), t("Opens connections and never completes them.")],
+    slowloris: [t("Slowloris"), t("Holds connections open with slow requests.")],
+    rapid_reset: [t("HTTP/2 Rapid Reset"), t("Cancels each request right after sending it.")],
+    credential_stuffing: [t("Credential stuffing"), t("Tries passwords on many accounts.")],
+    stolen_tokens: [t("Stolen tokens"), t("Impersonates users with their tokens.")],
+    flood: [t("Request flood"), t("Sends requests to use up capacity.")],
+  }[threat?.type === "stolen_tokens" ? threat.type : reading.attack?.type ?? configured];
+}

@@ -1,0 +1,29 @@
+// The tooltip for an instance, and for cards and links that have no room for their figures.
+
+import { number } from "../../../lib/format.js";
+import { t } from "../../../lib/text.js";
+import { durationText, perSecond, shareText } from "./figures.js";
+
+export function tipOf({ node, component, arrow }, scene, shown) {
+  if (node !== undefined) return instanceTip(node, scene, shown);
+  const card = scene.cards?.get(component);
+  if (card?.error) return card.error;
+  if (card) {
+    const { rate, p99_ms, errors } = card.reading;
+    const figures = t("{name}: {rate}, p99 {p99}, {errors} errors", { name: card.name, rate: perSecond(rate), p99: durationText(p99_ms), errors: shareText(errors) });
+    return scene.detailed && card.name.length <= 14 ? "" : figures;
+  }
+  const link = arrow && scene.links?.find(({ arrow: { source, target } }) => source === arrow[0] && target === arrow[1]);
+  if (!link) return "";
+  const { rate, attack_rate, errors } = link.reading;
+  return t("{name}: {rate}, {errors} errors", { name: arrow.join(" → "), rate: perSecond(link.tone === "attack" ? attack_rate : rate), errors: shareText(errors) });
+}
+
+function instanceTip(node, scene, shown) {
+  const found = shown?.nodes[shown.index.get(node)];
+  if (!found) return "";
+  const state = scene.cards?.get(found.role)?.instances.find(({ id }) => id === node)?.state;
+  const condition = { down: t("crashed"), paused: t("paused"), starting: t("starting"), draining: t("draining") }[state];
+  const { busy, waiting, cores } = found.fields;
+  return condition ? `${node}: ${condition}` : t("{node}: {busy} of {cores} cores busy, {waiting} queued", { node, busy: number(busy), cores: number(cores), waiting: number(waiting) });
+}
