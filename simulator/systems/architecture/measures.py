@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from math import isnan, nan
+from math import nan
 from typing import TYPE_CHECKING
 
 import numpy as np
@@ -12,7 +12,6 @@ from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.parts.load.options import Arrivals
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import Drawn
 from simulator.systems.architecture.queues import pending
 from simulator.systems.architecture.recorded import recorded
 from simulator.systems.architecture.validation import calls
@@ -28,21 +27,17 @@ def queued_requests(world: World) -> float:
 
 def highest_utilisation(world: World) -> float:
     """The highest utilisation of a component over the last two seconds, in %."""
-    return 100.0 * max((share for share in world.run.recording.recent.utilisation if not isnan(share)), default=nan)
+    return 100.0 * world.run.recording.recent.highest
 
 
 def dead_letters(world: World) -> float:
     """The dead letters of all queues so far; NaN without a queue."""
-    return float(world.run.state.nodes["dead_letters"].sum()) if _has_queue(world.options.parts) else nan
+    return float(world.run.state.nodes["dead_letters"].sum()) if world.run.recording.recent.has_queue else nan
 
 
 def pending_messages(world: World) -> float:
     """Messages that a queue has accepted and not finished; NaN without a queue."""
-    return float(pending(world.run.state.nodes).sum()) if _has_queue(world.options.parts) else nan
-
-
-def _has_queue(parts: list[Drawn]) -> bool:
-    return any(part.kind == "queue" for part in parts)
+    return float(pending(world.run.state.nodes).sum()) if world.run.recording.recent.has_queue else nan
 
 
 GAUGES = {

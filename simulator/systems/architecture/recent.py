@@ -1,7 +1,7 @@
 """Utilisation and the bottleneck over the last two seconds, for each sample that the viewer gets."""
 
 from collections import deque
-from math import nan
+from math import isnan, nan
 
 import numpy as np
 from numpy.typing import NDArray
@@ -23,11 +23,15 @@ NONE = Bottleneck(-1, RESOURCES[0], nan, False)
 
 
 class Recent:
-    """A sliding window over a run. backlog: at the last sample. utilisation: of each component; NaN for clients."""
+    """A sliding window over a run. backlog: at the last sample. utilisation: of each component; NaN for clients.
+
+    highest: the highest of those.
+    """
 
     def __init__(self, run: Run) -> None:
         self._run, self.backlog = run, current_backlog(run.state)
-        self.utilisation = [nan] * len(run.config.parts)
+        self.utilisation, self.highest = [nan] * len(run.config.parts), nan
+        self.has_queue = any(part.kind == "queue" for part in run.config.parts)
         self._snapshots = deque([snapshot(run.state, self.backlog)])
         self._bottleneck, self._samples, self._last_action_ns = NONE, 0, -1
         self._rows: list[tuple[float, ...]] = []
@@ -58,4 +62,5 @@ class Recent:
         components, diagnosis = diagnose(self._run, earlier[0], now)
         earlier.append(now)
         self.utilisation = [nan if used.kind == "clients" else used.utilisation for used in components]
+        self.highest = max((share for share in self.utilisation if not isnan(share)), default=nan)
         self._bottleneck, self._last_action_ns = diagnosis.bottleneck() or NONE, int(self._run.state.cells["last_action"][0])

@@ -1,6 +1,7 @@
 """Builds the segments of a trace for the viewer: the messages and requests of each window, and periodic samples of the instances."""
 
 from collections.abc import Callable, Mapping
+from functools import cached_property
 from typing import NamedTuple
 
 import numpy as np
@@ -11,11 +12,13 @@ from simulator.engine.rows import CUT, DELIVERED, IN_FLIGHT, LOST
 from simulator.engine.simulation import Plan
 from simulator.parts.jit.tables import Bools, Ints
 from simulator.systems.architecture.backlog import Backlog, current_backlog
+from simulator.systems.architecture.figures import Figures
 from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, NodeState, Outcome, Stage, Undelivered
 from simulator.systems.architecture.kernel.layout import LogColumn, State, nodes_of
 from simulator.systems.architecture.queues import pending
 from simulator.systems.architecture.recent import Recent
 from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.sample_buffer import SampleBuffer, Samples
 
 Columns = dict[str, NDArray[np.number]]
 
@@ -23,12 +26,10 @@ MAX_MESSAGES, MAX_REQUESTS = 800, 50
 """In a segment. Beyond the first limit, only every second, fourth, ... request is kept, with all its calls."""
 CALL, RESPONSE = range(2)
 """The `kind` of a message: indexes of the system's `messages`."""
-EMPTY = np.zeros(0, np.int64)
+NO_CALLS = np.zeros((0, len(LogColumn)), np.int64)
 TIMER_COLUMNS = (("id", "f8"), ("set_ns", "f8"), ("due_ns", "f8"), ("cause", "f8"), ("node", "u2"), ("kind", "u2"), ("fate", "u1"),
                  ("end_ns", "f8"))
 """The table of timers is always empty."""
-LEVELS = ("busy", "waiting", "outside", "taken", "environments", "dead_letters", "pending")
-"""Sampled for each instance. outside: calls queued for a thread; waiting: other queued calls; taken: threads in use."""
 TRACE_TABLES = ("health", "network", "notes", "actions", "breaches", "reached", "joined")
 
 
@@ -65,13 +66,21 @@ class SegmentWriter:
         self.at_most: int | None = MAX_MESSAGES  # None: keep every message
         self._from_ns = 0
         self._calls: list[Ints] = []
-        self._latencies: list[Ints] = []
-        self._samples: list[tuple[float, ...]] = []
-        self._levels: list[Ints] = []
-        self._critical_paths: list[Ints] = []
-        self._last_counts = self._counts()
+        self._drained = 0  # rows of the call log so far
+        self._unsampled = NO_CALLS  # calls of earlier windows that ended after their last sample
+        self._samples: list[tuple[float, ...]] = []  # the totals of messages, then the gauges
+        self._last_messages: tuple[int, ...] = (0, 0, 0)
         self.recent = Recent(run)
+        self._buffer = SampleBuffer(run.state, self.recent.backlog)
+        self._targets: dict[str, list[str]] = {name: [] for name in run.program.names}
+        for source, target in run.program.links:
+            self._targets[source].append(target)
         self._client_nodes = [nodes_of(run.state, number).start for number, part in enumerate(run.config.parts) if part.kind == "clients"]
+
+    @cached_property
+    def _figures(self) -> Figures:
+        """Built on first use, which a run without a trace never makes."""
+        return Figures(self._run, self._cut.duration_ns)
 
     # Collecting
 
@@ -84,8 +93,7 @@ class SegmentWriter:
             state.cells["logged_calls"] = 0
             self._run.trace.block("calls", calls, count)
             self._calls.append(calls)
-            succeeded = _requests(calls[calls[:, LogColumn.OUTCOME] == Outcome.OK.value])
-            self._latencies.append(succeeded[:, LogColumn.DONE] - succeeded[:, LogColumn.SENT])
+            self._drained += count
 
     def sample(self, backlog: Callable[[], Backlog]) -> None:
         """Take the sample at next_ns, if the run writes a trace, and schedule the next."""
@@ -95,35 +103,18 @@ class SegmentWriter:
         self.next_ns = min(self.next_ns + self._cut.sample_ns, self._cut.duration_ns) if self.next_ns < self._cut.duration_ns else NEVER
 
     def _add_sample(self, backlog: Backlog) -> None:
-        self.drain()
-        state, counts = self._run.state, self._counts()
-        change, in_flight = (counts - self._last_counts).tolist(), int(counts[0] - counts[1] - counts[2])
-        latencies, self._latencies = np.concatenate([EMPTY, *self._latencies]), []
+        state, totals = self._run.state, message_totals(self._run.state)
         gauges = [measure(self._run.cluster) for _title, _unit, measure in self._run.facts.gauges.values()]
-        self._samples.append((self.next_ns, *change[:3], in_flight, *change[3:5], 0, *change[5:], *_mean_and_p99_ms(latencies), *gauges))
-        nodes, queued, environments = state.nodes, backlog.length - backlog.threads, np.zeros(len(state.nodes), np.int64)
-        queued[self._client_nodes] = state.clients["outstanding"]
-        environments[nodes["pool"] >= 0] = state.pools["environments"]
-        threads = np.where(nodes["threads"] < 0, 0, nodes["threads"] - nodes["free_threads"])
-        self._levels.append(np.array([_busy(state), queued, backlog.threads, threads, environments, nodes["dead_letters"], pending(nodes)]))
-        self._critical_paths.append(state.critical_path.copy())
-        self._last_counts = counts
-
-    def _counts(self) -> Ints:
-        """Messages sent, delivered and lost; requests succeeded and failed; the same two for non-hostile clients, with the warm-up."""
-        state = self._run.state
-        outcomes, totals = state.outcomes.sum(axis=0), message_totals(state)
-        messages = totals["sent"], totals["delivered"], totals["lost"] + totals["cut"]
-        honest = [state.clients[name][state.clients["hostile"] == 0].sum() for name in ("succeeded", "failed")]
-        return np.array([*messages, outcomes[Outcome.OK], outcomes[Outcome.OK + 1:].sum(), *honest], np.int64)
+        self._samples.append((totals["sent"], totals["delivered"], totals["lost"] + totals["cut"], *gauges))
+        self._buffer.add(self.next_ns, state, backlog, self._drained + int(state.cells["logged_calls"][0]))
 
     def open_calls(self) -> Ints:
         """The unfinished calls, as rows of the call log."""
-        tasks = self._run.state.tasks
+        tasks = self._run.state.tasks[:self._run.state.cells["used_rows"][0]]
         calls = tasks[(tasks["id"] >= 0) & (tasks["frame_id"] == tasks["id"]) & (tasks["sent"] >= 0)
                       & (tasks["link"] >= -1) & (tasks["call_message"] >= 0)]
         if not len(calls):
-            return np.zeros((0, len(LogColumn)), np.int64)
+            return NO_CALLS
         rows = np.stack([calls[column.name.lower()] for column in LogColumn], axis=1)
         rows[calls["parent"] < 0, LogColumn.CALLER] = -1
         return rows
@@ -146,7 +137,7 @@ class SegmentWriter:
         """The visible fields of an instance."""
         state, part = self._run.state, self._run.program.components[role]
         nodes = state.nodes
-        fields: dict[str, object] = {"kind": part.kind, "asks": [target for source, target in self._run.program.links if source == role]}
+        fields: dict[str, object] = {"kind": part.kind, "asks": self._targets[role]}
         if part.kind == "clients":
             return fields | {"waiting": int(state.clients["outstanding"][self._client_nodes.index(node_id)])}
         fields |= counters
@@ -174,9 +165,12 @@ class SegmentWriter:
         """End the current window, and return its tables if they are wanted."""
         self.drain()
         finished, self._calls = self._calls, []
-        samples, self._samples = self._samples, []
-        levels, self._levels = self._levels, []
-        critical_paths, self._critical_paths = self._critical_paths, []
+        rows, self._samples = self._samples, []
+        samples = self._buffer.take(self._run.state)
+        sampled, self._unsampled = np.split(np.concatenate([self._unsampled, *finished]), [samples.logged[-1] - samples.logged[0]])
+        sample_of_call = np.arange(1, len(samples.t_ns)).repeat(np.diff(samples.logged))
+        figures = self._figures.add(samples, sampled, sample_of_call)
+        counts = self._sample_counts(samples, rows)
         recent = self.recent.take()
         from_ns, self._from_ns = self._from_ns, self._run.now_ns
         if not wanted:
@@ -187,22 +181,54 @@ class SegmentWriter:
             "messages": messages.columns,
             "bodies": messages.bodies,
             "timers": {name: np.zeros(0, dtype) for name, dtype in TIMER_COLUMNS},
-            "samples": _sample_columns(samples, tuple(self._run.facts.gauges)),
-            "levels": _level_columns(levels, critical_paths) | recent,
+            "samples": counts | _latency_columns(sampled, sample_of_call, len(rows)) | self._gauge_columns(rows) | figures.timeline,
+            "levels": self._level_columns(samples) | recent,
+            "figures": figures.figures, "failures": figures.failures,
             "operations": self._operations(calls, messages.stride),
             "changes": [], "disk": [], "writes": [],
-            "meta": {"messages": {"seen": messages.seen, "kept": len(messages.bodies), "stride": messages.stride}},
+            "meta": {"messages": {"seen": messages.seen, "kept": len(messages.bodies), "stride": messages.stride},
+                     "figures": self._figures.meta()},
             **{name: trace_rows.get(name, []) for name in TRACE_TABLES}}
+
+    def _sample_counts(self, samples: Samples, rows: list[tuple[float, ...]]) -> Columns:
+        """Messages and requests since the previous sample. The `honest_` ones are those of non-hostile clients, with the warm-up."""
+        totals = np.array([self._last_messages, *(row[:3] for row in rows)], np.int64)
+        self._last_messages = tuple(totals[-1].tolist())
+        sent, delivered, lost = totals.T
+        clients, outcomes = samples.state.clients, samples.state.outcomes.sum(axis=1)
+        honest_ok, honest_failed = ((clients[name] * (clients["hostile"] == 0)).sum(axis=1) for name in ("succeeded", "failed"))
+        counts = {"sent": np.diff(sent), "delivered": np.diff(delivered), "lost": np.diff(lost), "in_flight": (sent - delivered - lost)[1:],
+                  "ok": np.diff(outcomes[:, Outcome.OK]), "failed": np.diff(outcomes[:, Outcome.OK + 1:].sum(axis=1)),
+                  "unknown": np.zeros(len(rows)), "honest_ok": np.diff(honest_ok), "honest_failed": np.diff(honest_failed)}
+        return {"t_ns": samples.t_ns[1:].astype("f8")} | {name: column.astype("u4") for name, column in counts.items()}
+
+    def _gauge_columns(self, rows: list[tuple[float, ...]]) -> Columns:
+        return {name: np.array([row[column] for row in rows], "f4") for column, name in enumerate(self._run.facts.gauges, 3)}
+
+    def _level_columns(self, samples: Samples) -> Columns:
+        """Flattened by sample: a value for each instance, and the total critical path so far, with TIME_USES values for each component.
+
+        outside: calls queued for a thread; waiting: other queued calls; taken: threads in use.
+        """
+        state, nodes = samples.state, samples.state.nodes
+        waiting, environments = samples.queued - samples.queued_for_thread, np.zeros_like(samples.queued)
+        waiting[:, self._client_nodes] = state.clients["outstanding"]
+        environments[nodes["pool"] >= 0] = state.pools["environments"].reshape(-1)
+        levels = {"busy": _busy(state), "waiting": waiting, "outside": samples.queued_for_thread,
+                  "taken": np.where(nodes["threads"] < 0, 0, nodes["threads"] - nodes["free_threads"]), "environments": environments,
+                  "dead_letters": nodes["dead_letters"], "pending": pending(nodes)}
+        columns: Columns = {name: column[1:].astype("u4").reshape(-1) for name, column in levels.items()}
+        return columns | {"blame_ms": (state.critical_path[1:] / MS).astype("f4").reshape(-1)}
 
     def _messages(self, calls: Ints, from_ns: int) -> SampledMessages:
         """The messages of these calls in the window, thinned out to at most `at_most`."""
-        calls = calls[calls[:, LogColumn.LINK] >= 0]
         index, stride = self._index_at_client(calls), 1
-        in_window = [_is_in_window(calls, direction, from_ns) for direction in (OUTBOUND, INBOUND)]
+        in_window = [_is_in_window(calls, direction, from_ns) & (calls[:, LogColumn.LINK] >= 0) for direction in (OUTBOUND, INBOUND)]
         count = in_window[0].astype(np.int64) + in_window[1]
-        while self.at_most is not None and stride <= index.max(initial=0) and int(count[index % stride == 0].sum()) > self.at_most:
+        last_index = index[calls[:, LogColumn.LINK] >= 0].max(initial=0)
+        while self.at_most is not None and stride <= last_index and int(count @ (index & (stride - 1) == 0)) > self.at_most:
             stride *= 2
-        is_kept = index % stride == 0
+        is_kept = index & (stride - 1) == 0
         calls = calls[is_kept]
         rows = np.concatenate([_message_rows(calls, OUTBOUND, CALL, LogColumn.ENDPOINT),
                                _message_rows(calls, INBOUND, RESPONSE, LogColumn.OUTCOME)])
@@ -263,7 +289,7 @@ def _busy(state: State) -> Ints:
     """[node]: busy cores, or the busy environments of a function."""
     nodes = state.nodes
     busy: Ints = (nodes["cores"] - nodes["free_cores"]) * (nodes["state"] == NodeState.UP.value)
-    busy[nodes["pool"] >= 0] = state.pools["busy"]
+    busy[nodes["pool"] >= 0] = state.pools["busy"].reshape(-1)
     return busy
 
 
@@ -290,22 +316,12 @@ def _message_rows(calls: Ints, direction: Direction, kind: int, detail: LogColum
         np.where(arrived >= 0, DELIVERED, undelivered), calls[:, LogColumn.REQUEST], calls[:, detail], calls[:, LogColumn.ATTEMPT]])
 
 
-def _mean_and_p99_ms(latencies: Ints) -> tuple[float, float]:
-    if not len(latencies):
-        return float("nan"), float("nan")
-    rank = -(-len(latencies) * 99 // 100) - 1
-    return float(latencies.mean()) / MS, float(np.partition(latencies, rank)[rank]) / MS
-
-
-def _sample_columns(samples: list[tuple[float, ...]], gauges: tuple[str, ...]) -> Columns:
-    counters = ("sent", "delivered", "lost", "in_flight", "ok", "failed", "unknown", "honest_ok", "honest_failed")
-    dtypes = {"t_ns": "f8"} | dict.fromkeys(counters, "u4") | dict.fromkeys(("mean_ms", "p99_ms", *gauges), "f4")
-    rows = np.array(samples, "f8").reshape(-1, len(dtypes))
-    return {name: rows[:, column].astype(dtype) for column, (name, dtype) in enumerate(dtypes.items())}
-
-
-def _level_columns(levels: list[Ints], critical_paths: list[Ints]) -> Columns:
-    """Flattened by sample: LEVELS for each instance, and the total critical path so far, with TIME_USES values for each component."""
-    rows = np.array(levels, np.int64).reshape(len(levels), len(LEVELS), -1)
-    columns: Columns = {name: rows[:, column].astype("u4").reshape(-1) for column, name in enumerate(LEVELS)}
-    return columns | {"blame_ms": (np.array(critical_paths, "f8") / MS).astype("f4").reshape(-1)}
+def _latency_columns(calls: Ints, sample_of_call: Ints, samples: int) -> Columns:
+    """The mean and the p99 of the requests that succeeded since the previous sample; NaN without any."""
+    rows = ((calls[:, LogColumn.LINK] < 0) & (calls[:, LogColumn.REQUEST_TYPE] >= 0) & (calls[:, LogColumn.OUTCOME] == Outcome.OK.value))
+    latencies, sample = calls[rows, LogColumn.DONE] - calls[rows, LogColumn.SENT], sample_of_call[rows] - 1
+    counts, (mean, p99) = np.bincount(sample, minlength=samples), np.full((2, samples), np.nan)
+    known = counts > 0
+    mean[known] = np.bincount(sample, latencies, samples)[known] / counts[known]
+    p99[known] = latencies[np.lexsort((latencies, sample))][(counts.cumsum() - counts // 100 - 1)[known]]
+    return {"mean_ms": (mean / MS).astype("f4"), "p99_ms": (p99 / MS).astype("f4")}

@@ -69,7 +69,7 @@ class Call(NamedTuple):
     travelled: float
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)  # not frozen, which would make a diagnosis a third slower
 class Resource:
     """The cores of a component, or its pool: threads, connections, a function's environments, a queue's deliveries.
 
@@ -82,7 +82,7 @@ class Resource:
     growth: int
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class Usage:
     """One component in a window. calls, retries: sent to it. ended .. errors: COUNTS. waiting .. unreachable: at its end.
 
@@ -172,23 +172,20 @@ def usage(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot)
     nodes, first = state.nodes, state.components["first_node"]
     mean = (now.areas - before.areas) / max(1, now.at_ns - before.at_ns)
     is_database = np.array([part.kind == "store" for part in parts])
-    cores = _utilisation(state, mean[Area.BUSY_CORES] / nodes["cores"], mean[Area.CORE_QUEUE], is_database)
-    pools = _utilisation(state, _pool_shares(state, mean), mean[Area.THREAD_QUEUE], is_database)
+    cores = component_utilisation(state, mean[Area.BUSY_CORES] / nodes["cores"], mean[Area.CORE_QUEUE], is_database)
+    pools = component_utilisation(state, _pool_shares(state, mean), mean[Area.THREAD_QUEUE], is_database)
     sent = [np.bincount(state.links["target"], count, len(parts)) for count in now.links[:2] - before.links[:2]]
     may_grow = np.zeros(len(parts), bool)
     may_grow[nodes["pool"][first] >= 0] = state.pools["environments"] < state.pools["limit"]
     backlog, earlier = now.backlog, before.backlog
     counts = np.add.reduceat(np.array([backlog.cores - earlier.cores, backlog.threads - earlier.threads, *(now.counts - before.counts),
                                        backlog.total, backlog.deferred, backlog.paused, backlog.unreachable], np.int64),
-                             first, axis=1).T.tolist()
-    counts = [[*row[:2], int(attempts), int(retries), *row[2:]] for row, attempts, retries in zip(counts, *sent, strict=True)]
-    means, accounts = np.add.reduceat(mean, first, axis=1).T.tolist(), _account_shares(state, mean[Area.BUSY_CORES])[first].tolist()
-    core_use = [Resource(share, area[Area.BUSY_CORES], area[Area.CORE_QUEUE], count[0])
-                for share, area, count in zip(cores.tolist(), means, counts, strict=True)]
-    pool_use = [Resource(share, area[Area.BUSY_THREADS], area[Area.THREAD_QUEUE], count[1])
-                for share, area, count in zip(pools.tolist(), means, counts, strict=True)]
-    return [Usage(part.kind, _pool_name(part), core_use[number], pool_use[number], means[number][Area.CALLS_IN_PROGRESS], accounts[number],
-                  bool(may_grow[number]), *counts[number][2:]) for number, part in enumerate(parts)]
+                             first, axis=1).tolist()
+    means, accounts = np.add.reduceat(mean, first, axis=1).tolist(), _account_shares(state, mean[Area.BUSY_CORES])[first].tolist()
+    core_use = map(Resource, cores.tolist(), means[Area.BUSY_CORES], means[Area.CORE_QUEUE], counts[0])
+    pool_use = map(Resource, pools.tolist(), means[Area.BUSY_THREADS], means[Area.THREAD_QUEUE], counts[1])
+    return list(map(Usage, [part.kind for part in parts], map(_pool_name, parts), core_use, pool_use, means[Area.CALLS_IN_PROGRESS],
+                    accounts, may_grow.tolist(), *np.array(sent, np.int64).tolist(), *counts[2:]))
 
 
 def function_shares(state: State, busy: Floats, served: Floats) -> Floats:
@@ -228,11 +225,11 @@ def _pool_shares(state: State, mean: Floats) -> Floats:
     return shares
 
 
-def _utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools) -> Floats:
+def component_utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools) -> Floats:
     """By component: the mean over its instances that are not down, or the share of one that is overloaded. A database is as busy as its
-    busiest instance, since only the leader takes writes."""
-    first, is_running = state.components["first_node"], state.nodes["state"] != NodeState.DOWN.value
-    mean = np.add.reduceat(shares * is_running, first) / np.maximum(1, np.add.reduceat(is_running.astype(np.int64), first))
+    busiest instance, since only the leader takes writes. The state may be stacked by sample (sample_buffer.py)."""
+    first, is_running = np.atleast_2d(state.components["first_node"])[0], state.nodes["state"] != NodeState.DOWN.value
+    mean = np.add.reduceat(shares * is_running, first, -1) / np.maximum(1, np.add.reduceat(is_running.astype(np.int64), first, -1))
     stands_for = by_busiest[state.nodes["component"]] | ((shares >= HOT) & (queued >= HOT_QUEUE))
-    utilisations: Floats = np.minimum(1.0, np.maximum(mean, np.maximum.reduceat(shares * stands_for, first)))
+    utilisations: Floats = np.minimum(1.0, np.maximum(mean, np.maximum.reduceat(shares * stands_for, first, -1)))
     return utilisations
