@@ -6,9 +6,9 @@ Sources: gRPC, proposals A6 (retries) and A9 (deadlines); H. Garcia-Molina, K. S
 volume 1, 1975.
 
     registration     facts.py, actions.py, presets.py, messages.py, story.py, measures.py
-    options          config.py, drawing.py, steps.py, threats.py, validation.py
+    options          config.py, drawing.py, steps.py, empirical.py, threats.py, validation.py
     size estimate    costs.py, call_graph.py, flow.py
-    translation      program.py, with gateways.py, outbox.py and attacks.py: from a diagram to the kernel's operations
+    translation      program.py, with gateways.py, outbox.py, sample_tables.py and attacks.py: from a diagram to kernel operations
     initial state    state.py, with functions.py, recorded.py and zones.py
     execution        simulation.py, run.py, world.py, replicate.py, and kernel/, whose docstring explains the model
     traces           segment_writer.py, recent.py, invariants.py

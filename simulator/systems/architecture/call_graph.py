@@ -13,9 +13,9 @@ from math import exp, inf
 import numpy as np
 
 from simulator.parts.load import laws
-from simulator.parts.load.options import Service
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.diagram import Clients, Drawn, Link, QueuePart
+from simulator.systems.architecture.empirical import Time
 from simulator.systems.architecture.steps import Call, Step
 from simulator.systems.architecture.validation import calls, endpoint_names
 
@@ -51,7 +51,7 @@ class Profile:
     once: bool = False
 
 
-def mean_s(time: Service) -> float:
+def mean_s(time: Time) -> float:
     """The mean of a distribution; 0 for recorded work."""
     return float(laws.mean_demand_ns(time, NOTHING_RECORDED)) / 1e9
 
@@ -156,7 +156,7 @@ class CallGraph:
         attempts, seconds, success = self._attempted(source, key, link)
         times_out = link.timeout_ms is not None and callee.latency_s > link.timeout_ms / 1000
         goes_on = 1 - call.share * (1.0 if times_out else 1 - success) if call.needed else 1.0
-        times = min(call.times, 1 + max(0.0, self._horizon_s - profile.latency_s) / (call.share * seconds or 1 / HUGE))
+        times = min(call.mean_times, 1 + max(0.0, self._horizon_s - profile.latency_s) / (call.share * seconds or 1 / HUGE))
         made = profile.reach * call.share * (times if goes_on > 1 - 1e-12 else (1 - goes_on**times) / (1 - goes_on))
         at_once = 0.0 if profile.first else profile.reach * call.share
         if at_once:
@@ -166,7 +166,7 @@ class CallGraph:
             below = 0.0 if vars(self.parts[call.part]).get("threads") else callee.width
             profile.width = max(profile.width, profile.reach * call.share * (1 + below))
         profile.calls = min(HUGE, profile.calls + made * attempts * (1 + callee.calls))
-        profile.latency_s += made * seconds
+        profile.latency_s += made * seconds * call.wait
         profile.success *= (1 - call.share * (1 - success)) ** times if call.needed else 1.0
         profile.reach *= goes_on**times
 

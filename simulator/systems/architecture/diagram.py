@@ -9,6 +9,7 @@ from simulator.parts.balancing.choice import Balancing
 from simulator.parts.balancing.strategies import strategies
 from simulator.parts.load.options import Arrivals, Delay, DeterministicService, Exponential, NoDelay, Poisson, Service
 from simulator.parts.options import Option, quantity
+from simulator.systems.architecture.empirical import MAX_REQUEST_SAMPLES, Time, first_sample
 from simulator.systems.architecture.steps import MAX_STEPS, Steps
 
 GRPC, LAMBDA = "gRPC, proposal A6", "AWS Lambda Developer Guide"
@@ -47,6 +48,9 @@ class Ask(Option, title=N_("Request")):
     part: str = quantity("", N_("Component"), max_length=40)
     endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
     share: float = quantity(1.0, N_("Weight"), ge=0, le=1_000_000, about=N_("Weight of this request type relative to the others."))
+    samples: int = quantity(0, N_("Samples"), ge=0, le=MAX_REQUEST_SAMPLES, only_set=True, about=N_(
+        "How many of the endpoint's empirical samples these requests use, each equally often. 0: a random one of all."))
+    first_sample: int = first_sample()
 
 
 class Clients(Option, title=N_("Clients")):
@@ -143,7 +147,7 @@ class CachePart(Option, title=N_("Cache")):
     target: str = quantity("", N_("Backend"), max_length=40)
     instances: int = _instances()
     cores: int = _cores(4)
-    work: Service = quantity(DeterministicService(mean_ms=0.1), N_("CPU time per lookup"))
+    work: Time = quantity(DeterministicService(mean_ms=0.1), N_("CPU time per lookup"))
     hit_share: float | None = quantity(None, N_("Hit rate"), ge=0, le=1,
                                        about=N_("A fixed fraction of lookups are cache hits. Empty: a lookup is a hit only if its key "
                                                 "is in the cache."))
@@ -169,8 +173,8 @@ class StorePart(Option, title=N_("Database")):
     name: str = _name("store")
     instances: int = _instances()
     cores: int = _cores(4)
-    read: Service = quantity(Exponential(mean_ms=1.0), N_("CPU time per read"))
-    write: Service = quantity(Exponential(mean_ms=2.0), N_("CPU time per write"))
+    read: Time = quantity(Exponential(mean_ms=1.0), N_("CPU time per read"))
+    write: Time = quantity(Exponential(mean_ms=2.0), N_("CPU time per write"))
     flush_ms: float | None = quantity(None, N_("Disk flush time"), "ms", ge=0.001, le=60_000, only_set=True, about=N_(
         "Every write waits for a flush. Writes that arrive during a flush share the next one (group commit). Empty: no disk latency."))
     lag: Service = quantity(Exponential(mean_ms=20.0), N_("Replication lag"))
@@ -191,7 +195,7 @@ class QueuePart(Option, title=N_("Queue")):
     name: str = _name("queue")
     target: str = quantity("", N_("Consumer"), max_length=40)
     endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
-    work: Service = quantity(DeterministicService(mean_ms=0.1), N_("CPU time per message"))
+    work: Time = quantity(DeterministicService(mean_ms=0.1), N_("CPU time per message"))
     at_once: int = quantity(10, N_("Concurrent deliveries"), ge=1, le=100_000)
     tries: int = quantity(5, N_("Max attempts"), ge=1, le=1_000_000, about=N_("After this many attempts, a message is dead-lettered."))
     events: bool = quantity(False, N_("AWS Lambda async invocation"), only_set=True, source=ASYNCHRONOUS, about=N_(

@@ -10,10 +10,10 @@ from simulator.engine.clock import MS, S
 from simulator.parts.balancing.choice import Balancing
 from simulator.parts.balancing.strategies import Strategy, named
 from simulator.parts.load import laws
-from simulator.parts.load.options import Service
-from simulator.systems.architecture import attacks, gateways, outbox
+from simulator.systems.architecture import attacks, gateways, outbox, sample_tables
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.diagram import CachePart, Clients, Drawn, QueuePart, ServicePart, StorePart
+from simulator.systems.architecture.empirical import Time
 from simulator.systems.architecture.kernel.enums import Opcode, Recovery, RetryMode, Routing, ThreadUse
 from simulator.systems.architecture.kernel.records import Endpoint, Op
 from simulator.systems.architecture.steps import Call, Saga, Step, Together
@@ -45,6 +45,7 @@ class Program:
         self.publications = outbox.publications(config.parts)
         self.ops: list[Op] = []
         self.demands: list[list[float]] = []  # the parameters of each operation's distribution
+        self.samples: list[float] = []
         self.branches: list[int] = []
         self.links: dict[tuple[str, str], int] = {}  # by (source, target)
         self.effects: dict[str, int] = {}  # side effects by name
@@ -117,7 +118,7 @@ class Program:
         else:
             own = [*endpoint_names(component, self.components), *{"queue": [DELIVER], "gateway": [gateways.STALL]}.get(component.kind, [])]
         published = [name for publication in self.publications for owner, name in publication.endpoints if owner == component.name]
-        return [*own, *attacks.extra_endpoints(self, component), *published]
+        return [*own, *attacks.extra_endpoints(self, component), *published, *sample_tables.background_endpoints(component)]
 
     def _emit_endpoint(self, component: Drawn, name: str) -> None:
         self.current, self._position = (component.name, name), 0
@@ -126,6 +127,8 @@ class Program:
             attacks.emit_defences(self, component)
         if attacks.is_extra_endpoint(name):
             attacks.emit_endpoint(self, component, name)
+        elif name == sample_tables.BACKGROUND:
+            self.emit(Op(code=Opcode.RETURN))
         elif component.kind == "clients":
             _emit_client(self, component, name)
         elif component.kind == "gateway":
@@ -158,14 +161,17 @@ class Program:
         self.demands.append([0.0] * 4)
         return len(self.ops) - 1
 
-    def emit_timed(self, op: Op, time: Service) -> int:
+    def emit_timed(self, op: Op, time: Time) -> int:
         """Append an operation whose duration is drawn from a distribution."""
+        if time.law == "empirical":
+            sample_tables.add_times(self, op, time)
+            return self.emit(op)
         op.distribution, parameters = laws.service_law(time)
         pc = self.emit(op)
         self.demands[pc][:len(parameters)] = parameters
         return pc
 
-    def emit_work(self, time: Service) -> int:
+    def emit_work(self, time: Time) -> int:
         """Append work on a core."""
         op = Op(code=Opcode.WORK)
         if self.components[self.current[0]].kind == "service" and not self._has_service_work:
@@ -208,9 +214,12 @@ class Program:
                 self.emit_work(step.time)
             elif step.do == "pause":
                 self.emit_timed(Op(code=Opcode.SLEEP), step.time)
+            elif step.do == "call" and not step.wait:
+                sample_tables.emit_async_call(self, step)
             elif step.do == "call":
                 pc = self.emit_call(step.part, step.endpoint, step.share, step.times)
                 self.ops[pc].otherwise = -1 if step.needed else pc + 1
+                sample_tables.add_counts(self, self.ops[pc], step)
                 self._pending_bypasses.append((pc, step))
             elif step.do == "together":
                 self._emit_parallel(step)

@@ -36,6 +36,7 @@ from simulator.systems.architecture.kernel.records import (
     Violation,
 )
 from simulator.systems.architecture.program import AUDIT, Program
+from simulator.systems.architecture.sample_tables import decks
 from simulator.systems.architecture.zones import zones
 
 INITIAL_TASKS, CALL_LOG_ROWS, MAX_VIOLATIONS = 4096, 16_384, 64
@@ -52,6 +53,7 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
     addresses, extra_delay = ANONYMOUS + 1 + users, _cross_zone_delays(config, nodes)
     caches = [_cache(part) for part in config.parts if part.kind == "cache" for _instance in range(part.instances)] or [Cache()]
     has_database = any(part.kind == "store" for part in config.parts)
+    load = _load_arrays(program, seed)
     state = State(
         cells=table_of(Cells, [_cells(config, warm_ns, logs_calls, bool(extra_delay.any()))]),
         tasks=_free_tasks(0, INITIAL_TASKS),
@@ -59,6 +61,8 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         path=np.zeros((INITIAL_TASKS, len(components) * TIME_USES), np.int64),
         ops=table_of(Op, program.ops),
         demands=np.array(program.demands),
+        samples=np.array([*program.samples, 0.0]),
+        decks=decks(program, load["request_types"]),
         branches=np.array([*program.branches, 0], np.int64),
         endpoints=table_of(Endpoint, program.endpoints.values()),
         components=components,
@@ -82,7 +86,7 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         failure_origins=np.zeros(len(components) * OUTCOME_SLOTS, np.int64),
         call_log=np.zeros((CALL_LOG_ROWS if logs_calls else 0, len(LogColumn)), np.int64),
         violations=new_table(Violation, MAX_VIOLATIONS),
-        **_load_arrays(program, seed),
+        **load,
         **_balancing_arrays(program, seed, nodes, users),
         **function_arrays(config, seed, keys))
     for component_id in range(len(components)):

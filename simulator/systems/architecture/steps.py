@@ -7,8 +7,9 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from simulator.engine.words import N_
-from simulator.parts.load.options import Exponential, Service
+from simulator.parts.load.options import Exponential
 from simulator.parts.options import Option, quantity
+from simulator.systems.architecture.empirical import MAX_TEXT_LENGTH, Counts, Time, first_sample, numbers
 
 MAX_STEPS, MAX_BRANCHES = 40, 16
 
@@ -17,14 +18,14 @@ class Work(Option, title=N_("Work")):
     __doc__ = N_("Occupies one CPU core of the instance for the given time.")
 
     do: Literal["work"] = "work"
-    time: Service = quantity(Exponential(mean_ms=1.0), N_("Time"))
+    time: Time = quantity(Exponential(mean_ms=1.0), N_("Time"))
 
 
 class Pause(Option, title=N_("Pause")):
     __doc__ = N_("Waits for the given time without occupying a CPU core.")
 
     do: Literal["pause"] = "pause"
-    time: Service = quantity(Exponential(mean_ms=1.0), N_("Time"))
+    time: Time = quantity(Exponential(mean_ms=1.0), N_("Time"))
 
 
 class Call(Option, title=N_("Call")):
@@ -37,6 +38,17 @@ class Call(Option, title=N_("Call")):
     times: int = quantity(1, N_("Repeat count"), ge=1, le=1000, about=N_("Number of sequential calls, for example one per item."))
     needed: bool = quantity(True, N_("Required"), about=N_("If this call fails, the caller fails too. Off: the caller continues without "
                                                          "the response."))
+    wait: bool = quantity(True, N_("Wait for the response"), omit_default=True, about=N_(
+        "Off: the call is asynchronous (fire and forget). The caller continues at once, and a failure is ignored."))
+    counts: Counts = quantity("", N_("Calls per sample"), max_length=MAX_TEXT_LENGTH, only_set=True, about=N_(
+        "For each of the caller's samples, the number of calls, separated by spaces. It multiplies the repeat count."))
+    first_sample: int = first_sample()
+
+    @property
+    def mean_times(self) -> float:
+        """The mean number of repetitions."""
+        counts = numbers(self.counts) or [1.0]
+        return self.times * sum(counts) / len(counts)
 
 
 class Together(Option, title=N_("Parallel")):

@@ -33,6 +33,7 @@ from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.network import transmit
 from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.kernel.redelivery import redeliver
+from simulator.systems.architecture.kernel.samples import callee_sample, calls_in_sample
 
 MAX_BACKOFF_FOREVER = 1_000_000_000
 """With RETRY_FOREVER the backoff may grow to this, even if the link's cap is lower."""
@@ -43,7 +44,8 @@ def start_call(s: View, c: Cells, row: int) -> None:
     """Execute a CALL, unless it is skipped at random or the deadline has expired."""
     task = s.tasks[row]
     op = s.ops[task.pc]
-    if op.probability < 1.0 and uniform(op.key, call_draw(op.salt, task.draw, op.position, task.repetition, 0)) >= op.probability:
+    skipped = op.probability < 1.0 and uniform(op.key, call_draw(op.salt, task.draw, op.position, task.repetition, 0)) >= op.probability
+    if skipped or calls_in_sample(s, row) == 0:
         finish_repetition(s, c, row)
     elif c.now >= task.deadline and op.retry == RetryMode.LINK_POLICY:
         fail_call(s, c, row, Outcome.TIMEOUT)
@@ -71,6 +73,7 @@ def start_attempt(s: View, c: Cells, row: int) -> None:
     attempt.endpoint = op.endpoint
     attempt.attempt = task.attempts
     attempt.draw = call_draw(op.salt, task.draw, op.position, task.repetition, task.attempts)
+    attempt.sample = callee_sample(s, row, attempt.draw)
     attempt.call_message, attempt.call_cause = next_sequence(c), c.event
     attempt.response_message = attempt.response_cause = -1
     if op.retry == RetryMode.LINK_POLICY:
@@ -266,7 +269,7 @@ def finish_repetition(s: View, c: Cells, row: int) -> None:
     task = s.tasks[row]
     task.repetition += 1
     task.last_failure = -1
-    if task.repetition >= s.ops[task.pc].count:
+    if task.repetition >= s.ops[task.pc].count * calls_in_sample(s, row):
         task.repetition = 0
         task.pc += 1
     make_ready(s, c, row, Stage.RUNNABLE)

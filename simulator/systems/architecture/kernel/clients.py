@@ -24,6 +24,7 @@ from simulator.systems.architecture.kernel.events import (
 )
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, View
 from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.samples import deal_sample
 
 
 @plain
@@ -41,6 +42,7 @@ def send_request(s: View, c: Cells, client_id: int) -> None:
     init_call(c, task, row)
     task.request = index * len(s.clients) + client_id
     task.request_type = request_type
+    task.sample = deal_sample(s, request_type)
     task.draw = index if client_id == 0 else derive_draw(client.draw_key, index, 0)
     task.source = index if client.users == 0 else below(client.user_key, index, client.users)
     if client.arrival_distribution == laws.RECORDED_ARRIVALS:

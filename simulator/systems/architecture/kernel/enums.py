@@ -24,7 +24,7 @@ class Opcode(KernelEnum):
     APPLY_EFFECT = 12  # apply side effect `operand`; flag: it is idempotent, for `duration` (0: forever)
     UNDO_EFFECT = 13  # compensate side effect `operand`
     AUDIT = 14  # `duration` after the last fault, check that all or none of `count` side effects from `operand` on are applied
-    SPAWN = 15  # start a background task at `endpoint` of this instance
+    SPAWN = 15  # start a background task at `endpoint` of this instance; with `flag`, it begins at `target` with the same sample
     RATE_LIMIT = 16  # pass rate limiter `operand`, be delayed by it, or be refused
     DEAD_LETTER = 17  # mark the message as a dead letter
     JUMP = 18  # continue at `target`

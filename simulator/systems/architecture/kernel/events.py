@@ -69,7 +69,7 @@ def init_call(c: Cells, task: Task, row: int) -> None:
     task.outcome = Outcome.OPEN
     task.sent = c.now
     task.arrived = task.began = task.left = -1
-    task.done = task.pc = task.timer = -1
+    task.done = task.pc = task.timer = task.sample = -1
     task.repetition = task.attempts = task.open_branches = 0
     task.delivery_errors = task.load_on_arrival = 0
     task.awaited_id = task.last_failure = task.failure_origin = -1

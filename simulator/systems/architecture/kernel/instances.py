@@ -33,6 +33,7 @@ from simulator.systems.architecture.kernel.instance_load import (
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.network import transmit
 from simulator.systems.architecture.kernel.records import Cells
+from simulator.systems.architecture.kernel.samples import sample_row
 
 # Threads
 
@@ -193,12 +194,22 @@ def demand_draw(s: View, row: int, distribution: int) -> int:
     return s.tasks[row].request // len(s.clients) if distribution == laws.RECORDED_SERVICE else s.tasks[row].draw
 
 
+@inline
+def draw_duration(s: View, row: int) -> float:
+    """The duration of the task's current WORK or SLEEP."""
+    pc = s.tasks[row].pc
+    op = s.ops[pc]
+    if op.samples >= 0:
+        return float(s.samples[sample_row(s, row)])
+    return float(laws.demand(op.distribution, s.demands[pc], s.recorded, op.key, demand_draw(s, row, op.distribution)))
+
+
 @plain
 def request_core(s: View, c: Cells, row: int) -> None:
     """Execute a WORK: draw its duration and queue the task for a core."""
     task = s.tasks[row]
-    op, node = s.ops[task.pc], s.nodes[task.node]
-    task.demand = laws.demand(op.distribution, s.demands[task.pc], s.recorded, op.key, demand_draw(s, row, op.distribution))
+    node = s.nodes[task.node]
+    task.demand = draw_duration(s, row)
     if node.slots:
         track_work(s, c, row)
     task.since = c.now

@@ -80,6 +80,8 @@ class State(NamedTuple):
     # The diagram
     ops: Table[Op]  # the programs of all endpoints
     demands: Floats  # [op, 4]: parameters of its distribution
+    samples: Floats  # empirical durations, and ranges of a callee's samples (samples.py)
+    decks: Ints  # the samples of each request type, which are shuffled as they are used
     branches: Ints  # the first operation of each branch of each FORK
     endpoints: Table[Endpoint]
     components: Table[Component]

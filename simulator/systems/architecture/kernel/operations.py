@@ -22,7 +22,7 @@ from simulator.systems.architecture.kernel.events import (
     set_timer,
 )
 from simulator.systems.architecture.kernel.gateways import connect, execute_gateway_check
-from simulator.systems.architecture.kernel.instances import demand_draw, fail, request_core, respond, set_cancellable_timer
+from simulator.systems.architecture.kernel.instances import draw_duration, fail, request_core, respond, set_cancellable_timer
 from simulator.systems.architecture.kernel.layout import View
 from simulator.systems.architecture.kernel.rate_limits import apply_rate_limit
 from simulator.systems.architecture.kernel.records import Cells
@@ -112,8 +112,7 @@ def sleep(s: View, c: Cells, row: int) -> None:
     """Let time pass without occupying a core."""
     task = s.tasks[row]
     op = s.ops[task.pc]
-    draw = demand_draw(s, row, op.distribution)
-    end = c.now + laws.whole(laws.demand(op.distribution, s.demands[task.pc], s.recorded, op.key, draw))
+    end = c.now + laws.whole(draw_duration(s, row))
     task.since = c.now
     if op.flag:
         set_timer(s, c, row, end, Stage.SLEEPING)
@@ -179,6 +178,8 @@ def spawn(s: View, c: Cells, row: int) -> None:
     child.component = task.component
     child.node = task.node
     child.endpoint = op.endpoint
+    if op.flag:
+        child.pc, child.sample = op.target, task.sample
     child.deadline = child.client_deadline = NEVER
     child.call_message, child.call_cause = next_sequence(c), c.event
     child.response_message = child.response_cause = -1

@@ -69,6 +69,7 @@ class Task(Record):
     request: int = 0  # number of the request: its index at its client * number of clients + the client
     request_type: int = 0  # index of `request_types`; -1: a background task, for which no client waits
     draw: int = 0  # index of its random draws (draws.py)
+    sample: int = 0  # position of its empirical times and call counts (samples.py); -1: it has none
     key: int = 0  # the data item that the request is about
     source: int = 0  # the user who sent the request, numbered within the client
     parent: int = 0  # row of the task that called or forked it; -1: it is a root
@@ -151,6 +152,8 @@ class Op(Record):
     bypass: int = -1  # where to continue if a CALL finds no running instance; -1: that is a failure like any other
     retry: RetryMode = RetryMode.LINK_POLICY
     position: int = 0  # index among the endpoint's calls and forks
+    samples: int = -1  # its first entry of `samples`; -1: it has none
+    sample_count: int = 0
     key: StreamKey = 0  # of its own random draws
     salt: StreamKey = 0  # separates the draws of the tasks that it starts from those of all other operations
 
@@ -160,6 +163,7 @@ class Endpoint(Record):
 
     component: int = 0
     first_op: int = 0
+    sample_count: int = 0  # the largest of its operations
     routing: Routing = Routing.BALANCED
     thread_use: ThreadUse = ThreadUse.REQUIRED
     recovery: Recovery = Recovery.NONE
@@ -316,6 +320,10 @@ class RequestType(Record):
     endpoint: int = 0  # of the client itself, whose program makes the call
     client: int = 0
     cumulative_share: float = 0.0  # of this type and the client's earlier ones
+    deck: int = 0  # its first entry of `decks`
+    deck_size: int = 0
+    deck_key: StreamKey = 0
+    dealt: int = 0  # samples used so far
     latency_min: int = NEVER
     latency_max: int = 0
 
