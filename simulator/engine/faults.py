@@ -29,7 +29,7 @@ from simulator.engine.words import N_
 NODE, LINK, MAIL = "node", "link", "message"
 PRESENT = ("up", "paused", "down")
 RUNNING = ("up", "paused")
-NAME = r"[a-z_]+-\d{1,5}"
+NAME = r"[^\s,|][^,|]*-\d{1,5}"
 CUTS_AT_MOST = 25_000
 """Of one partition, each direction for itself: every keyframe lists what is cut. A rack of ten among a thousand nodes is 20,000."""
 GROUPS = rf"{NAME}(,{NAME})*(\|{NAME}(,{NAME})*)+"

@@ -12,7 +12,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.wants import one_of
 
-NODE = re.compile(r"([a-z][a-z0-9_]*)-(0|[1-9]\d{0,8})", re.ASCII)
+NODE = re.compile(r"(.+)-(0|[1-9]\d{0,8})", re.ASCII)
 MESSAGE = re.compile(r"0|[1-9]\d{0,15}", re.ASCII)
 
 

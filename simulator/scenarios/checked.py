@@ -7,6 +7,7 @@ from math import isfinite
 from pydantic import BaseModel, ValidationError
 
 from simulator.engine.words import N_
+from simulator.parts.option_error import OptionError
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.wants import at, chosen, one_of, schema_of, tags, wants
 
@@ -124,7 +125,19 @@ def _mistake(problems: list[dict], model: type[BaseModel], tree: dict, prefix: s
     first = located[0][0]
     path, problem = max((item for item in located if item[0][:len(first)] == first), key=lambda item: len(item[0]))
     say = _SENTENCES.get(problem["type"], _wrong)
-    return say(problem, path, (root, tree), prefix)
+    mistake = say(problem, path, (root, tree), prefix)
+    if name := _component_name(root, tree, path):
+        return Mistake(mistake.field, Phrase(N_("{said} (Component: “{name}”)"), said=mistake.sentence, name=name))
+    return mistake
+
+
+def _component_name(root: dict, tree: dict, path: tuple) -> str:
+    """The name of the diagram's component that `path` leads into; "" if there is none."""
+    if len(path) < 2 or root.get("properties", {}).get(path[0], {}).get("input") != "drawing":
+        return ""
+    component = tree[path[0]][path[1]]
+    name = component.get("name", component.get("kind")) if isinstance(component, dict) else None
+    return name[:40] if isinstance(name, str) else ""
 
 
 def _path(loc: tuple, tree, root: dict) -> tuple:
@@ -176,8 +189,11 @@ def _tag(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
 
 def _own_words(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
     """What a validator of the model said."""
-    field = dotted(path, prefix)
-    said = Phrase(str(problem["ctx"]["error"]))
+    error = problem["ctx"]["error"]
+    if isinstance(error, OptionError):
+        field, said = dotted((*path, *error.path), prefix), Phrase(error.template, **error.values)
+    else:
+        field, said = dotted(path, prefix), Phrase(str(error))
     return Mistake(field, Phrase("{field}: {said}", field=field or "document", said=said))
 
 

@@ -6,7 +6,9 @@ node's clock first holds an event of another node, so a message is seen once it 
 """
 
 import json
+import re
 from collections.abc import Iterator
+from urllib.parse import quote
 
 from simulator.engine.chronicle import Chronicle, Event
 from simulator.engine.news import told
@@ -21,9 +23,14 @@ def lines(story: Chronicle) -> Iterator[str]:
     """The log, a line at a time, each with its line end; oldest first."""
     for number, clock in clocks(story):
         event = story.event(number)
-        named = {node or OUTSIDE: count for node, count in clock.items()}
+        named = {_host(node): count for node, count in clock.items()}
         yield sentence(story, event) + "\n"
-        yield f"{event.node or OUTSIDE} {json.dumps(named)}\n"
+        yield f"{_host(event.node)} {json.dumps(named)}\n"
+
+
+def _host(node: str) -> str:
+    """The parser ends a host at a space, so spaces are percent-encoded."""
+    return re.sub(r"[\s%]", lambda found: quote(found[0]), node or OUTSIDE)
 
 
 def sentence(story: Chronicle, event: Event) -> str:

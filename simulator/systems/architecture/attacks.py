@@ -23,7 +23,7 @@ from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Op
 from simulator.systems.architecture.result_types import Metric, metric
 from simulator.systems.architecture.threats import Alteration, Forgery, is_active
-from simulator.systems.architecture.validation import endpoint_names, first_server
+from simulator.systems.architecture.wiring import first_server
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.program import Program
@@ -44,7 +44,7 @@ def extra_endpoints(program: Program, component: Drawn) -> list[str]:
         return []
     replay, replays = program.threats.replayed, []
     if replay.source == component.name and replay.target in program.components:
-        replays = [f"{REPLAY} {name}" for name in endpoint_names(program.components[replay.target], program.components)]
+        replays = [f"{REPLAY} {name}" for name in program.wiring.endpoints(replay.target)]
     return replays if component.kind == "clients" else [REJECT, REFRESH, *replays]
 
 

@@ -5,7 +5,7 @@ or a timeout below the idle latency cause them. A retry storm that needs overloa
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from graphlib import TopologicalSorter
 from math import exp, inf
@@ -14,13 +14,11 @@ import numpy as np
 
 from simulator.parts.load import laws
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import Clients, Drawn, Link, QueuePart
+from simulator.systems.architecture.diagram import CachePart, Clients, Drawn, Link, QueuePart
 from simulator.systems.architecture.empirical import Time
 from simulator.systems.architecture.steps import Call, Step
-from simulator.systems.architecture.validation import calls, endpoint_names
+from simulator.systems.architecture.wiring import LOOKUP, Forward, Key, Wiring, calls, is_look_aside
 
-Key = tuple[str, str]
-"""(component, endpoint)."""
 DELIVER = "(deliver)"
 """The endpoint by which a queue delivers a message to its target."""
 HUGE = 1e18
@@ -60,48 +58,83 @@ class CallGraph:
     """`profiles` has every endpoint; a client has one, "", for a request. Building it takes time linear in the diagram."""
 
     def __init__(self, config: Config, duration_s: float) -> None:
-        self.parts = {part.name: part for part in config.parts}
+        self._wiring = Wiring(config.parts)
+        self.parts = self._wiring.components
         self.profiles: dict[Key, Profile] = {}
         self._links = {(link.source, link.target): link for link in config.links}
-        self._endpoint_names = {part.name: endpoint_names(part, self.parts) for part in config.parts}
         self._attempts: dict[tuple[str, Key], tuple[float, float, float]] = {}
         deadlines = [part.patience_ms / 1000 for part in config.parts if part.kind == "clients" and part.patience_ms]
         self._horizon_s = min([duration_s, *deadlines])
-        for name in TopologicalSorter({part.name: _callees(part) for part in config.parts}).static_order():
-            self._add(self.parts[name])
+        for name, endpoint in TopologicalSorter(self._wiring.waits_for()).static_order():
+            self.profiles[name, endpoint] = self._of_endpoint(self.parts[name], endpoint)
         for part in config.parts:
             if part.kind == "queue":
                 self._add_delivery(part)
             elif part.kind == "clients":
                 self._add_request(part)
 
-    def _add(self, part: Drawn) -> None:
+    def _of_endpoint(self, part: Drawn, name: str) -> Profile:
+        assert part.kind != "clients"
         if part.kind == "service":
-            for endpoint in part.endpoints:
-                profile = self.profiles[part.name, endpoint.name] = self._of_steps(part.name, endpoint.steps, part.speed)
-                profile.success *= 1 - endpoint.errors
-        elif part.kind == "function":
-            self.profiles[part.name, "call"] = self._of_steps(part.name, part.steps, 1.0)
-        elif part.kind == "store":
-            for name, time in (("read", part.read), ("write", part.write)):
-                self.profiles[part.name, name] = Profile(work_s=mean_s(time), latency_s=mean_s(time))
-        elif part.kind == "queue":
-            self.profiles[part.name, "put"] = Profile({(part.name, DELIVER): 1.0}, work_s=mean_s(part.work), latency_s=mean_s(part.work))
-        elif part.kind != "clients":
-            work_s, hits = mean_s(part.work), (part.hit_share or 0.0) if part.kind == "cache" else 0.0
-            for name in self._endpoint_names[part.name]:
-                profile = self.profiles[part.name, name] = Profile(work_s=work_s, latency_s=work_s)
-                self._call(profile, part.name, Call(part=part.target, endpoint=name, share=1.0 if name == "write" else 1 - hits))
+            endpoint = next(endpoint for endpoint in part.endpoints if endpoint.name == name)
+            profile = self._of_steps(part.name, endpoint.steps, part.speed)
+            profile.success *= 1 - endpoint.errors
+            return profile
+        if part.kind == "function":
+            return self._of_steps(part.name, part.steps, 1.0)
+        work_s = mean_s((part.read if name == "read" else part.write) if part.kind == "store" else part.work)
+        profile = Profile(work_s=work_s, latency_s=work_s)
+        if part.kind == "queue":
+            profile.first[part.name, DELIVER] = 1.0
+        else:
+            hits = (part.hit_share or 0.0) if part.kind == "cache" and name != "write" else 0.0
+            self._forward(profile, part.name, self._wiring.forwards(part.name, name), 1 - hits)
+        return profile
+
+    def _forward(self, profile: Profile, source: str, forwards: Sequence[Forward], share: float) -> None:
+        """Add a call that is made with probability `share` over one of several routes."""
+        if len(forwards) < 2:
+            for target, endpoint, _share in forwards:
+                self._call(profile, source, Call(part=target, endpoint=endpoint, share=share))
+            return
+        routes = [(forward, Profile(work_s=profile.work_s, latency_s=profile.latency_s)) for forward in forwards]
+        awaited = bool(profile.first)
+        for forward, route in routes:
+            self._call(route, source, Call(part=forward.target, endpoint=forward.endpoint, share=share))
+            _merge(profile, route, profile.reach * forward.share, awaited)
+        profile.latency_s = sum(forward.share * route.latency_s for forward, route in routes)
+        profile.width = max(profile.width, sum(forward.share * route.width for forward, route in routes))
+        profile.success *= sum(forward.share * route.success for forward, route in routes)
+        profile.reach *= sum(forward.share * route.reach for forward, route in routes)
+
+    def _cache_aside(self, profile: Profile, source: str, step: Call) -> None:
+        """Add a call step with a look-aside cache. Fills and invalidations count as lookups, which take as long."""
+        cache = self.parts[step.cache]
+        assert is_look_aside(cache)
+        is_write = self._wiring.writes(step.part, step.endpoint)
+        misses = step.share * (1.0 if is_write else 1 - self._hit_share(cache))
+        if not is_write:
+            self._call(profile, source, Call(part=cache.name, endpoint=LOOKUP, share=step.share, times=step.times, needed=False))
+        self._call(profile, source, step.model_copy(update={"share": misses}))
+        if cache.forgets or not is_write:
+            self._call(profile, source, Call(part=cache.name, endpoint=LOOKUP, share=misses, times=step.times, needed=False))
+
+    def _hit_share(self, cache: CachePart) -> float:
+        """For a cache by key, the fraction of the keys that fit into it: entries are assumed not to expire."""
+        keys = max((part.things for part in self.parts.values() if part.kind == "clients"), default=1)
+        fits = 1.0 if cache.capacity is None else min(1.0, cache.capacity * cache.instances / keys)
+        return fits if cache.hit_share is None else cache.hit_share
 
     def _add_delivery(self, queue: QueuePart) -> None:
-        """The queue's number of attempts replaces that of its link."""
+        """The queue's number of attempts replaces that of its links."""
         attempts = (queue.error_tries or 3) if queue.events else min(queue.tries, 100)
-        ends = queue.name, queue.target
         pauses = {"backoff_ms": (queue.error_pause_s or 60) * 2000, "backoff_most_ms": inf, "timeout_ms": None} if queue.events else {}
-        self._links[ends] = self._links.get(ends, DEFAULT_LINK).model_copy(update={"tries": attempts, **pauses})
+        forwards = self._wiring.forwards(queue.name, queue.endpoint)
+        for ends in [(queue.name, forward.target) for forward in forwards]:
+            self._links[ends] = self._links.get(ends, DEFAULT_LINK).model_copy(update={"tries": attempts, **pauses})
         profile = self.profiles[queue.name, DELIVER] = Profile()
         for share in (1.0, queue.twice_share or 0.0):
-            self._call(profile, queue.name, Call(part=queue.target, endpoint=queue.endpoint, share=share))
+            self._forward(profile, queue.name, forwards, share)
 
     def _add_request(self, clients: Clients) -> None:
         total = sum(ask.share for ask in clients.asks)
@@ -128,6 +161,8 @@ class CallGraph:
                 profile.work_s += seconds * (step.do == "work")
             elif step.do == "together":
                 self._join(profile, [self._of_steps(source, branch, speed, profile.latency_s) for branch in step.branches])
+            elif step.do == "call" and step.cache:
+                self._cache_aside(profile, source, step)
             elif step.do == "call":
                 self._call(profile, source, step)
             else:
@@ -151,7 +186,7 @@ class CallGraph:
 
     def _call(self, profile: Profile, source: str, call: Call) -> None:
         """Add a call step to `profile`. Its repeats end at the horizon, or with the first failure of a needed call."""
-        key = call.part, call.endpoint or self._endpoint_names[call.part][0]
+        key = call.part, self._wiring.resolve(call.part, call.endpoint)
         callee, link = self.profiles[key], self._links.get((source, call.part), DEFAULT_LINK)
         attempts, seconds, success = self._attempted(source, key, link)
         times_out = link.timeout_ms is not None and callee.latency_s > link.timeout_ms / 1000
@@ -189,16 +224,6 @@ class CallGraph:
                     break
             self._attempts[source, key] = attempts, seconds, 1 - failing
         return self._attempts[source, key]
-
-
-def _callees(part: Drawn) -> set[str]:
-    """The components for whose responses `part` waits. A queue responds before it delivers."""
-    if part.kind == "balancer" or part.kind == "gateway" or part.kind == "cache":
-        return {part.target}
-    steps: Iterable[Step] = part.steps if part.kind == "function" else ()
-    if part.kind == "service":
-        steps = (step for endpoint in part.endpoints for step in endpoint.steps)
-    return {call.part for call in calls(steps)}
 
 
 def _merge(profile: Profile, other: Profile, times: float, awaited: bool = False) -> None:

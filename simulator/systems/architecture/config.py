@@ -25,7 +25,7 @@ from simulator.systems.architecture.diagram import (
 )
 from simulator.systems.architecture.steps import Call, Work
 from simulator.systems.architecture.threats import Threats, check_threats, is_default
-from simulator.systems.architecture.validation import check_calls, check_names
+from simulator.systems.architecture.validation import check_calls, check_links, check_names, check_total
 
 BUGS = {
     "fresh_timeouts": N_("Deadlines are not propagated: each hop uses its own timeout, regardless of how much of the client timeout is "
@@ -113,10 +113,10 @@ class Config(Option, title=N_("Architecture")):
     def _check_components(cls, parts: list[Drawn]) -> list[Drawn]:
         check_names(parts)
         check_calls(parts)
-        if sum(map(instance_count, parts)) > MAX_INSTANCES:
-            raise ValueError(N_("The total number of instances must not exceed 1,000."))
-        if sum(part.people for part in parts if part.kind == "clients") > MAX_USERS:
-            raise ValueError(N_("The total number of users must not exceed 2,000,000."))
+        check_total(parts, "instances", [instance_count(part) for part in parts], MAX_INSTANCES,
+                    N_("The total number of instances must not exceed {limit}. Reduce those of “{name}”."))
+        check_total(parts, "people", [part.people if part.kind == "clients" else 0 for part in parts], MAX_USERS,
+                    N_("The total number of users must not exceed {limit}. Reduce those of “{name}”."))
         return parts
 
     @field_validator("functions_at_work")
@@ -130,10 +130,8 @@ class Config(Option, title=N_("Architecture")):
     @field_validator("links")
     @classmethod
     def _check_link_ends(cls, links: list[Link], info: ValidationInfo) -> list[Link]:
-        names = {part.name for part in info.data.get("parts", [])}
-        for link in links:
-            if names and not {link.source, link.target} <= names:
-                raise ValueError(N_("A link refers to a component that does not exist."))
+        if "parts" in info.data:
+            check_links(links, {part.name for part in info.data["parts"]})
         return links
 
     @field_validator("threats")

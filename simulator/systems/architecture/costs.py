@@ -22,6 +22,7 @@ from simulator.systems.architecture.kernel.records import Event, Task
 from simulator.systems.architecture.outbox import publications
 from simulator.systems.architecture.recorded import recorded
 from simulator.systems.architecture.threats import is_active
+from simulator.systems.architecture.wiring import routes_of
 
 EVENTS_PER_CALL, CALL_S = 3, 5e-7
 
@@ -105,12 +106,12 @@ def _per_key_and_user(config: Config, graph: CallGraph, clients: Mapping[int, Cl
 
 def _tables(config: Config, graph: CallGraph) -> Iterator[Cost]:
     """Every link has a row as long as the longest lookup table."""
-    tables = {index: lookup_table(part.strategy, instance_count(graph.parts[part.target]))
-              for index, part in enumerate(config.parts) if part.kind == "balancer"}
+    tables = {(index, route.target): lookup_table(part.strategy, instance_count(graph.parts[route.target]))
+              for index, part in enumerate(config.parts) if part.kind == "balancer" for route in routes_of(part)}
     if tables:
-        longest = max(tables, key=lambda index: tables[index][1])
+        longest = max(tables, key=lambda link: tables[link][1])
         option, entries, _build_s = tables[longest]
-        yield Cost(f"parts.{longest}.strategy.{option}", 8 * entries * _links(graph), sum(table[2] for table in tables.values()))
+        yield Cost(f"parts.{longest[0]}.strategy.{option}", 8 * entries * _links(graph), sum(table[2] for table in tables.values()))
 
 
 def _links(graph: CallGraph) -> int:

@@ -11,6 +11,7 @@ from simulator.systems.architecture.kernel.enums import NodeState
 from simulator.systems.architecture.result_types import BottleneckReport
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.usage import Snapshot, Usage, calls, snapshot, usage
+from simulator.systems.architecture.wiring import is_look_aside
 
 
 def diagnose(run: Run, before: Snapshot, now: Snapshot) -> tuple[list[Usage], Diagnosis]:
@@ -87,6 +88,7 @@ def _down(run: Run, components: Sequence[Usage]) -> set[int]:
         is_leaderless = part.kind == "store" and part.reads == "leader" and state.components["leader"][number] < 0
         callers = {run.config.parts[source].kind for source in state.links["source"][state.links["target"] == number].tolist()}
         is_bypassed = part.kind == "cache" and part.passed_over and callers <= {"service", "function"}
+        is_bypassed = number in run.optional if is_look_aside(part) else is_bypassed
         if components[number].calls and (is_leaderless or not running[number]) and not is_bypassed:
             down.add(number)
     return down

@@ -10,17 +10,19 @@ from simulator.parts.balancing.strategies import strategies
 from simulator.parts.load.options import Arrivals, Delay, DeterministicService, Exponential, NoDelay, Poisson, Service
 from simulator.parts.options import Option, quantity
 from simulator.systems.architecture.empirical import MAX_REQUEST_SAMPLES, Time, first_sample
+from simulator.systems.architecture.names import MAX_NAME_LENGTH
+from simulator.systems.architecture.route_options import Route, routes_option
 from simulator.systems.architecture.steps import MAX_STEPS, Steps
 
 GRPC, LAMBDA = "gRPC, proposal A6", "AWS Lambda Developer Guide"
 ASYNCHRONOUS = f"{LAMBDA}, asynchronous invocation"
-NAME = "^[a-z][a-z0-9_]{0,30}$"
+NAME = "^[a-z][a-z0-9_]{0,30}$"  # released; names.py has today's rule
 MAX_COMPONENTS, MAX_INSTANCES, MAX_USERS = 100, 1000, 2_000_000
 
 
 def _name(default: str) -> str:
-    return quantity(default, N_("Name"), pattern=NAME,
-                    about=N_("Lowercase letters, digits and _. The first instance is named <name>-0."))
+    return quantity(default, N_("Name"), min_length=1, max_length=MAX_NAME_LENGTH,
+                    about=N_("Any text without a comma, a vertical bar or “->”. The first instance is named <name>-0."))
 
 
 def _instances(default: int = 1) -> int:
@@ -128,6 +130,7 @@ class BalancerPart(Option, title=N_("Load balancer")):
     kind: Literal["balancer"] = "balancer"
     name: str = _name("balancer")
     target: str = quantity("", N_("Backend"), max_length=40)
+    routes: list[Route] = routes_option()
     strategy: Balancing = quantity(strategies()["round_robin"].config(), N_("Strategy"))
     connection_s: float | None = quantity(None, N_("Layer 4 connection lifetime"), "s", ge=0.001, le=86_400, only_set=True, about=N_(
         "How long a user's calls stay pinned to one instance. Empty: layer 7 load balancing, which routes each call separately."))
@@ -140,7 +143,8 @@ class BalancerPart(Option, title=N_("Load balancer")):
 
 
 class CachePart(Option, title=N_("Cache")):
-    __doc__ = N_("A read-through cache: on a hit it returns the cached value; on a miss it fetches the value from its backend.")
+    __doc__ = N_("Returns cached values. With a backend it is read-through and fetches missing values itself; without one, its callers "
+                 "fill it (cache-aside).")
 
     kind: Literal["cache"] = "cache"
     name: str = _name("cache")
@@ -194,6 +198,7 @@ class QueuePart(Option, title=N_("Queue")):
     kind: Literal["queue"] = "queue"
     name: str = _name("queue")
     target: str = quantity("", N_("Consumer"), max_length=40)
+    routes: list[Route] = routes_option()
     endpoint: str = quantity("", N_("Endpoint"), max_length=80, about=N_("Empty: the first endpoint."))
     work: Time = quantity(DeterministicService(mean_ms=0.1), N_("CPU time per message"))
     at_once: int = quantity(10, N_("Concurrent deliveries"), ge=1, le=100_000)
@@ -286,6 +291,7 @@ class GatewayPart(Option, title=N_("Gateway")):
     kind: Literal["gateway"] = "gateway"
     name: str = _name("gateway")
     target: str = quantity("", N_("Backend"), max_length=40)
+    routes: list[Route] = routes_option()
     instances: int = _instances()
     cores: int = _cores(4)
     work: Service = quantity(DeterministicService(mean_ms=0.05), N_("CPU time per call"))

@@ -7,8 +7,9 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from math import exp, inf, log
 
-from simulator.systems.architecture.call_graph import DELIVER, HUGE, CallGraph, Key, Profile
+from simulator.systems.architecture.call_graph import DELIVER, HUGE, CallGraph, Profile
 from simulator.systems.architecture.diagram import Clients, Drawn
+from simulator.systems.architecture.wiring import Key
 
 QUEUE_CORES = 4
 

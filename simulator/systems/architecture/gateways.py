@@ -10,6 +10,7 @@ from simulator.parts.load.options import DeterministicService
 from simulator.systems.architecture import attacks
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.diagram import Drawn, GatewayPart
+from simulator.systems.architecture.forwarding import emit_forward
 from simulator.systems.architecture.kernel.enums import Opcode, ThreadUse, ThreatKind
 from simulator.systems.architecture.kernel.feature_records import RateLimiter
 from simulator.systems.architecture.kernel.records import Op
@@ -60,7 +61,7 @@ def emit_endpoint(program: Program, gateway: GatewayPart, name: str) -> None:
         program.emit(Op(code=Opcode.AUTHENTICATE))
     attacks.emit_defences(program, gateway)
     program.emit_work(gateway.work)
-    program.emit_call(gateway.target, name)
+    emit_forward(program, name)
     for limiter in after:
         program.emit(Op(code=Opcode.RATE_LIMIT, operand=limiter))
     program.emit(Op(code=Opcode.RETURN))
@@ -72,7 +73,7 @@ def _emit_stall(program: Program, gateway: GatewayPart) -> None:
         program.endpoint.thread_use = ThreadUse.OPTIONAL
         program.emit(Op(code=Opcode.RECORD_THREAT, operand=ThreatKind.FORGED_COOKIE, flag=True))
         program.emit_work(gateway.work)
-        program.emit_call(gateway.target, "")
+        emit_forward(program, next(iter(program.wiring.endpoints(gateway.name)), ""))
         program.emit(Op(code=Opcode.RETURN))
     else:
         program.emit_timed(Op(code=Opcode.SLEEP, flag=True), DeterministicService(mean_ms=gateway.header_s * 1000))

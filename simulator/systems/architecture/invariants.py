@@ -8,6 +8,7 @@ from simulator.systems.architecture.kernel.enums import Invariant, Opcode, Threa
 from simulator.systems.architecture.outbox import ROW
 from simulator.systems.architecture.result_types import ViolationReport
 from simulator.systems.architecture.run import Run
+from simulator.systems.architecture.threats import is_active
 
 
 def _checked_by_the_kernel(_world: object) -> None:
@@ -94,7 +95,7 @@ def applicable_invariants(run: Run) -> list[str]:
         Invariant.FUNCTION_TIMEOUT: any(function.timeout_s for function in functions),
         Invariant.NO_LOST_MESSAGES: "queue" in kinds,
         Invariant.TENANT_ISOLATION: any(function.each_thing for function in functions),
-        Invariant.INTEGRITY: max(codes) >= Opcode.RANDOM_BRANCH,
+        Invariant.INTEGRITY: is_active(config.threats) and any(Opcode.RANDOM_BRANCH <= code <= Opcode.CHECK_TOKEN for code in codes),
         Invariant.FAIR_RATE_LIMIT: Opcode.RATE_LIMIT in codes,
         Invariant.CHEAP_REFUSALS: Opcode.RATE_LIMIT in codes,
         Invariant.PUBLISHED: bool(run.program.publications),

@@ -14,7 +14,7 @@ from simulator.parts.load.options import Arrivals
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.queues import pending
 from simulator.systems.architecture.recorded import recorded
-from simulator.systems.architecture.validation import calls
+from simulator.systems.architecture.wiring import calls
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.world import World

@@ -17,6 +17,7 @@ from simulator.systems.architecture.kernel.enums import Opcode, Recovery, RetryM
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Op
 from simulator.systems.architecture.steps import Publish, Step
+from simulator.systems.architecture.wiring import programs
 
 if TYPE_CHECKING:
     from simulator.systems.architecture.program import Program
@@ -45,14 +46,17 @@ class Publication:
 
 def publications(components: Iterable[Drawn]) -> list[Publication]:
     """The write-and-publish steps of all components, each with a unique name."""
-    programs: list[tuple[str, list[Step]]] = []
+    found: dict[str, Publication] = {}
     for component in components:
-        if component.kind == "function":
-            programs.append((component.name, component.steps))
-        elif component.kind == "service":
-            programs += [(f"{component.name}.{endpoint.name}", endpoint.steps) for endpoint in component.endpoints]
-    return [Publication(step, f"{name} {number}" if number else name)
-            for name, steps in programs for number, step in enumerate(_publish_steps(steps))]
+        for endpoint, _path, steps in programs(component):
+            stem = component.name if component.kind == "function" else f"{component.name}.{endpoint}"
+            name, number = stem, 0
+            for step in _publish_steps(steps):
+                while name in found:
+                    number += 1
+                    name = f"{stem} {number}"
+                found[name] = Publication(step, name)
+    return list(found.values())
 
 
 def _publish_steps(steps: Iterable[Step]) -> Iterator[Publish]:

@@ -1,8 +1,8 @@
 """Translates a diagram for the kernel: each endpoint becomes a short program, and each pair of components with a call a link."""
 
 from collections import Counter
-from collections.abc import Sequence
-from functools import cached_property
+from collections.abc import Callable, Sequence
+from functools import cached_property, partial
 from typing import NamedTuple
 
 from simulator.engine.chance import key
@@ -10,21 +10,22 @@ from simulator.engine.clock import MS, S
 from simulator.parts.balancing.choice import Balancing
 from simulator.parts.balancing.strategies import Strategy, named
 from simulator.parts.load import laws
-from simulator.systems.architecture import attacks, gateways, outbox, sample_tables
+from simulator.systems.architecture import attacks, caching, gateways, outbox, sample_tables
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import CachePart, Clients, Drawn, QueuePart, ServicePart, StorePart
+from simulator.systems.architecture.diagram import Clients, Drawn, QueuePart, ServicePart, StorePart
 from simulator.systems.architecture.empirical import Time
+from simulator.systems.architecture.forwarding import emit_forward
 from simulator.systems.architecture.kernel.enums import Opcode, Recovery, RetryMode, Routing, ThreadUse
 from simulator.systems.architecture.kernel.records import Endpoint, Op
-from simulator.systems.architecture.steps import Call, Saga, Step, Together
-from simulator.systems.architecture.validation import backend, endpoint_name, endpoint_names, first_server
+from simulator.systems.architecture.steps import Call, Saga, Step
+from simulator.systems.architecture.wiring import Wiring, first_server, is_look_aside
 
 # The names of internal endpoints appear in traces and are part of the random seeds.
 DELIVER = "(hands on)"
 """The endpoint with which a queue delivers a message that it has accepted."""
 AUDIT = "(looks after)"
 """The endpoint with which a client checks the atomicity of a request's side effects."""
-READ, WRITE = "read", "write"
+READ = "read"
 
 
 class PendingSaga(NamedTuple):
@@ -40,7 +41,8 @@ class Program:
 
     def __init__(self, config: Config, seed: int) -> None:
         self.config, self.seed, self.threats = config, seed, config.threats
-        self.components = {component.name: component for component in config.parts}
+        self.wiring = Wiring(config.parts)
+        self.components = self.wiring.components
         self.names = list(self.components)
         self.publications = outbox.publications(config.parts)
         self.ops: list[Op] = []
@@ -99,7 +101,7 @@ class Program:
         """The name of each request type, prefixed with its client's if several clients send it."""
         requests: list[tuple[str, str]] = []
         for client in self.config.clients:
-            names = [f"{ask.part}.{endpoint_name(self.components[ask.part], ask.endpoint, self.components)}" for ask in client.asks]
+            names = [f"{ask.part}.{ask.endpoint or self.wiring.resolve(ask.part, '')}" for ask in client.asks]
             requests += [(client.name, name) for name in names or ["request"]]
         senders = Counter(name for _client, name in requests)
         return [f"{client}: {name}" if senders[name] > 1 else name for client, name in requests]
@@ -116,14 +118,15 @@ class Program:
         if component.kind == "clients":
             own = [str(number) for number in range(max(1, len(component.asks)))] + ([AUDIT] if self.is_audited else [])
         else:
-            own = [*endpoint_names(component, self.components), *{"queue": [DELIVER], "gateway": [gateways.STALL]}.get(component.kind, [])]
+            own = [*self.wiring.endpoints(component.name), *{"queue": [DELIVER], "gateway": [gateways.STALL]}.get(component.kind, [])]
+            own += [caching.FILL, caching.INVALIDATE] if is_look_aside(component) else []
         published = [name for publication in self.publications for owner, name in publication.endpoints if owner == component.name]
         return [*own, *attacks.extra_endpoints(self, component), *published, *sample_tables.background_endpoints(component)]
 
     def _emit_endpoint(self, component: Drawn, name: str) -> None:
         self.current, self._position = (component.name, name), 0
         self.endpoint.first_op = self.next_pc
-        if component.kind != "gateway" and name in endpoint_names(component, self.components):
+        if component.kind != "gateway" and name in self.wiring.endpoints(component.name):
             attacks.emit_defences(self, component)
         if attacks.is_extra_endpoint(name):
             attacks.emit_endpoint(self, component, name)
@@ -140,10 +143,10 @@ class Program:
             self.emit_return_and_handlers()
         elif component.kind == "balancer":
             self.emit_work(component.work)
-            self.emit_call(component.target, name)
+            emit_forward(self, name)
             self.emit(Op(code=Opcode.RETURN))
         elif component.kind == "cache":
-            _emit_cache(self, component, name)
+            caching.emit_endpoint(self, component, name)
         elif component.kind == "store":
             _emit_database(self, component, name)
         else:
@@ -182,7 +185,7 @@ class Program:
                   operand: int = 0) -> int:
         """Append a call with the attacks on its link. Returns the operation whose `otherwise` handles a failure."""
         lying = self.threats.lying
-        skip = attacks.emit_before_call(self, target, endpoint_name(self.components[target], endpoint, self.components), probability)
+        skip = attacks.emit_before_call(self, target, self._resolve(target, endpoint), probability)
         if target == lying.store and lying.asked > 1 and endpoint in ("", READ):
             pc = attacks.emit_quorum_read(self, target, probability, count)
         else:
@@ -200,10 +203,14 @@ class Program:
         """Append `op` as a CALL of this endpoint, without attacks."""
         op.code, op.position = Opcode.CALL, self._position
         op.link = self.links.setdefault((self.current[0], target), len(self.links))
-        op.endpoint = self.endpoint_id(target, endpoint_name(self.components[target], endpoint, self.components))
+        op.endpoint = self.endpoint_id(target, self._resolve(target, endpoint))
         pc = self.emit(op)
         self._position += 1
         return pc
+
+    def _resolve(self, target: str, endpoint: str) -> str:
+        """The endpoint that serves a call, which may name an internal one."""
+        return endpoint if (target, endpoint) in self.endpoints else self.wiring.resolve(target, endpoint)
 
     # Steps
 
@@ -216,13 +223,15 @@ class Program:
                 self.emit_timed(Op(code=Opcode.SLEEP), step.time)
             elif step.do == "call" and not step.wait:
                 sample_tables.emit_async_call(self, step)
+            elif step.do == "call" and step.cache:
+                caching.emit_cache_aside(self, step)
             elif step.do == "call":
                 pc = self.emit_call(step.part, step.endpoint, step.share, step.times)
                 self.ops[pc].otherwise = -1 if step.needed else pc + 1
                 sample_tables.add_counts(self, self.ops[pc], step)
                 self._pending_bypasses.append((pc, step))
             elif step.do == "together":
-                self._emit_parallel(step)
+                self.emit_branches([partial(self.emit_steps, branch) for branch in step.branches])
             elif step.do == "publish":
                 outbox.emit_write_and_publish(self, step)
             else:
@@ -241,25 +250,25 @@ class Program:
     def _emit_bypass(self, first_call: int, step: Call) -> None:
         """Call the component behind a cache that is down. Its random streams are numbered apart, so that all others stay the same."""
         pc, target = first_call, self.components[step.part]
-        while target.kind == "cache" and target.passed_over:
+        while target.kind == "cache" and target.passed_over and target.target:
             self.ops[pc].bypass, self._stream = self.next_pc, -self.next_pc
             target = self.components[target.target]
             pc = self.emit_call(target.name, step.endpoint, count=step.times)
             self.ops[pc].otherwise = -1 if step.needed else pc + 1
             self.emit(Op(code=Opcode.JUMP, target=first_call + 1))
 
-    def _emit_parallel(self, step: Together) -> None:
-        """A FORK, a JUMP over the branches, at which the task continues after they have joined, and then the branches."""
-        if not step.branches:
+    def emit_branches(self, emitters: Sequence[Callable[[], None]]) -> None:
+        """Append a FORK, a JUMP over the branches, at which the task continues after they have joined, and then the branches."""
+        if not emitters:
             return
         first = len(self.branches)
-        self.emit(Op(code=Opcode.FORK, operand=first, count=len(step.branches), position=self._position))
+        self.emit(Op(code=Opcode.FORK, operand=first, count=len(emitters), position=self._position))
         self._position += 1
-        self.branches += [0] * len(step.branches)
+        self.branches += [0] * len(emitters)
         jump = self.emit(Op(code=Opcode.JUMP))
-        for number, branch in enumerate(step.branches):
+        for number, emit_branch in enumerate(emitters):
             self.branches[first + number] = self.next_pc
-            self.emit_steps(branch)
+            emit_branch()
             self.emit(Op(code=Opcode.JOIN))
         self.ops[jump].target = self.next_pc
 
@@ -318,20 +327,6 @@ def _emit_service(program: Program, service: ServicePart, name: str) -> None:
         program.endpoint.recovery = Recovery.COMPENSATE
 
 
-def _emit_cache(program: Program, cache: CachePart, name: str) -> None:
-    program.emit_work(cache.work)
-    if name == WRITE and backend(cache, program.components).kind == "store":
-        program.emit_call(cache.target, name)
-        if cache.forgets and program.config.faulty != "keeps_what_was_written":
-            program.emit(Op(code=Opcode.CACHE_INVALIDATE))
-    else:
-        lookup = program.emit(Op(code=Opcode.CACHE_GET))
-        program.emit_call(cache.target, name)
-        program.emit(Op(code=Opcode.CACHE_PUT))
-        program.ops[lookup].target = program.next_pc
-    program.emit(Op(code=Opcode.RETURN))
-
-
 def _emit_database(program: Program, database: StorePart, name: str) -> None:
     relayed = next((publication for publication in program.publications if publication.endpoint(outbox.RELAY) == name), None)
     if relayed:
@@ -374,10 +369,13 @@ def _emit_delivery(program: Program, queue: QueuePart) -> None:
     if queue.events:
         program.endpoint.thread_use = ThreadUse.NONE
         policy = [component.name for component in program.config.parts if component.kind == "queue"].index(queue.name)
-        delivery = program.emit_call(queue.target, queue.endpoint, retry=RetryMode.REDELIVER, operand=policy)
+        deliveries = emit_forward(program, queue.endpoint, retry=RetryMode.REDELIVER, operand=policy)
     else:
-        delivery = program.emit_call(queue.target, queue.endpoint)
+        deliveries = emit_forward(program, queue.endpoint)
     if queue.twice_share:  # the message counts as processed, whatever happens to its duplicate
-        program.emit_best_effort_call(queue.target, queue.endpoint, probability=queue.twice_share)
+        for pc in emit_forward(program, queue.endpoint, queue.twice_share, RetryMode.NO_RETRY):
+            program.ops[pc].otherwise = pc + 1
     program.emit(Op(code=Opcode.RETURN))
-    program.ops[delivery].otherwise = program.emit(Op(code=Opcode.DEAD_LETTER))
+    dead_letter = program.emit(Op(code=Opcode.DEAD_LETTER))
+    for pc in deliveries:
+        program.ops[pc].otherwise = dead_letter

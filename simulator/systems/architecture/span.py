@@ -39,7 +39,7 @@ def since(run: Run, before: Mark) -> SpanSummary:
     now = mark(run)
     outcomes, latencies = now.outcomes - before.outcomes, now.latencies - before.latencies
     ok, failed = outcomes[:, Outcome.OK], outcomes[:, Outcome.OK + 1:].sum(axis=1)
-    lookups, longest = now.cache_lookups - before.cache_lookups, int(run.state.request_types["latency_max"].max())
+    lookups, longest = now.cache_lookups - before.cache_lookups, int(run.state.request_types["latency_max"].max(initial=0))
     values = {"retries": now.retries - before.retries, "hits": (now.cache_hits - before.cache_hits) / lookups if lookups else None}
     return {
         "breaches": [violation for key, violation in violations(run).items() if key not in before.violated],

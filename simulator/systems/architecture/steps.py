@@ -38,6 +38,8 @@ class Call(Option, title=N_("Call")):
     times: int = quantity(1, N_("Repeat count"), ge=1, le=1000, about=N_("Number of sequential calls, for example one per item."))
     needed: bool = quantity(True, N_("Required"), about=N_("If this call fails, the caller fails too. Off: the caller continues without "
                                                          "the response."))
+    cache: str = quantity("", N_("Cache-aside"), max_length=40, only_set=True, about=N_(
+        "A cache without a backend. A read looks there first, and fills it after a miss. A write invalidates the entry. Empty: no cache."))
     wait: bool = quantity(True, N_("Wait for the response"), omit_default=True, about=N_(
         "Off: the call is asynchronous (fire and forget). The caller continues at once, and a failure is ignored."))
     counts: Counts = quantity("", N_("Calls per sample"), max_length=MAX_TEXT_LENGTH, only_set=True, about=N_(

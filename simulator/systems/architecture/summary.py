@@ -3,7 +3,7 @@
 import numpy as np
 
 from simulator.engine import ENGINE_VERSION
-from simulator.engine.clock import MS, S
+from simulator.engine.clock import MS, NEVER, S
 from simulator.engine.words import N_
 from simulator.parts.jit.tables import Floats
 from simulator.parts.load.histogram import Histogram
@@ -72,7 +72,8 @@ def percentiles_ms(histogram: Histogram) -> Percentiles:
 
 def _latency(state: State, type_ids: slice) -> Latency:
     types = state.request_types[type_ids]
-    histogram = Histogram(state.histogram[type_ids].sum(axis=0), int(types["latency_min"].min()), int(types["latency_max"].max()))
+    shortest, longest = int(types["latency_min"].min(initial=NEVER)), int(types["latency_max"].max(initial=0))
+    histogram = Histogram(state.histogram[type_ids].sum(axis=0), shortest, longest)
     return {**percentiles_ms(histogram), "max": histogram.maximum / MS if histogram.count else None, "count": histogram.count}
 
 

@@ -53,7 +53,7 @@ class ActionShape(s.Serializer):
     """An action, without its time."""
 
     kind = s.CharField(max_length=40)
-    target = s.CharField(max_length=80, allow_blank=True, default="")
+    target = s.CharField(max_length=100, allow_blank=True, default="")
     params = s.DictField(child=NumberOrText(), default=dict)
 
 

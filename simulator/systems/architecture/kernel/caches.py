@@ -44,6 +44,7 @@ def cache_get(s: View, c: Cells, row: int) -> None:
             task.single_flight = True
     cache.hits += hit
     cache.misses += not hit
+    task.cache_miss = op.flag and not hit
     task.pc = op.target if hit else task.pc + 1
     make_ready(s, c, row, Stage.RUNNABLE)
 

@@ -11,6 +11,7 @@ from simulator.engine.chance import uniform
 from simulator.engine.clock import NEVER
 from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
+from simulator.systems.architecture.kernel.branching import choose_route
 from simulator.systems.architecture.kernel.connections import pick_node, pinned_node
 from simulator.systems.architecture.kernel.counters import count_backoff, count_response, count_timeout
 from simulator.systems.architecture.kernel.draws import call_draw
@@ -44,6 +45,7 @@ def start_call(s: View, c: Cells, row: int) -> None:
     """Execute a CALL, unless it is skipped at random or the deadline has expired."""
     task = s.tasks[row]
     op = s.ops[task.pc]
+    task.found = False
     skipped = op.probability < 1.0 and uniform(op.key, call_draw(op.salt, task.draw, op.position, task.repetition, 0)) >= op.probability
     if skipped or calls_in_sample(s, row) == 0:
         finish_repetition(s, c, row)
@@ -65,6 +67,7 @@ def start_attempt(s: View, c: Cells, row: int) -> None:
     attempt.request = task.request
     attempt.request_type = task.request_type
     attempt.key = task.key
+    attempt.version_read = task.version_read if op.flag else -1
     attempt.source = task.source
     attempt.parent, attempt.parent_id = row, task.id
     attempt.caller = task.node
@@ -120,6 +123,8 @@ def route(s: View, c: Cells, attempt_row: int) -> int:
     routing = s.endpoints[attempt.endpoint].routing
     if routing == Routing.REPLICA:
         return component.first_node + (attempt.request + s.ops[s.tasks[attempt.parent].pc].operand) % component.node_count
+    if routing == Routing.KEY:
+        return component.first_node + attempt.key % component.node_count
     if routing == Routing.LEADER:
         return component.leader
     return pinned_node(s, c, attempt_row) if s.links[attempt.link].connection_lifetime else pick_node(s, attempt_row)
@@ -152,6 +157,7 @@ def receive_response(s: View, c: Cells, attempt_row: int) -> None:
         if attempt.outcome == Outcome.OK:
             if link.max_retry_tokens > 0.0:
                 link.retry_tokens = min(link.max_retry_tokens, link.retry_tokens + link.token_ratio)
+            task.found = not attempt.cache_miss
             add_path(s, row, attempt_row)
             add_time(s, row, attempt.component, TimeUse.NETWORK, (c.now - attempt.sent) - (attempt.left - attempt.arrived))
             if attempt.version_read >= 0:
@@ -240,6 +246,8 @@ def finish_backoff(s: View, c: Cells, row: int) -> None:
     add_time(s, row, s.links[op.link].target, TimeUse.WASTED, c.now - task.since)
     count_backoff(s, row)
     task.timer = -1
+    if op.route >= 0:
+        task.pc = s.ops[choose_route(s, row, op.route, task.attempts)].otherwise
     if c.now >= task.deadline and op.retry == RetryMode.LINK_POLICY:
         fail_call(s, c, row, Outcome.TIMEOUT)
     else:

@@ -11,12 +11,13 @@ class Opcode(KernelEnum):
 
     WORK = 0  # occupy a core for a time drawn from `distribution`
     SLEEP = 1  # wait for a time drawn from `distribution`, without a core; flag: the deadline does not cancel it
-    CALL = 2  # call `endpoint` over `link`, `count` times, each with `probability`; see `retry`, `otherwise`, `bypass` and `operand`
+    CALL = 2  # call `endpoint` over `link`, `count` times, each with `probability`; see `retry`, `otherwise`, `bypass` and `operand`;
+    #           flag: the call carries the version that the task has read
     FORK = 3  # start `count` parallel branches, whose first operations are in `branches` from `operand` on, and wait for all
     JOIN = 4  # end a branch
     RETURN = 5  # respond with success
     FAIL = 6  # respond with an error, with `probability`; flag: it counts as an error of this endpoint
-    CACHE_GET = 7  # look up the key; on a hit, jump to `target`
+    CACHE_GET = 7  # look up the key; on a hit, jump to `target`; flag: the response reports a miss
     CACHE_PUT = 8  # store the key with the version that was read
     CACHE_INVALIDATE = 9  # remove the key
     READ = 10  # read the key's version from this replica
@@ -35,7 +36,7 @@ class Opcode(KernelEnum):
     SHED_LOAD = 23  # refuse a growing share of calls once the share `probability` of the connections is in use
     OPEN_STREAM = 24  # refuse the call if its connection has `count` streams; flag: cancelled streams count too
     AUTHENTICATE = 25  # fail if the client has no credentials
-    # Only threats use the operations from here on (threats.py).
+    # The operations of threats (threats.py).
     RANDOM_BRANCH = 26  # jump to `otherwise` with `probability`
     RECORD_THREAT = 27  # count an attack of kind `operand`; flag: it succeeded
     CORRUPT_READ = 28  # on a Byzantine replica, return a false value; flag: the reader compares it with no other replica
@@ -43,6 +44,10 @@ class Opcode(KernelEnum):
     TALLY = 30  # accept the value with enough votes, or fail like a CALL; repeat from `target`, `count` times in all
     USE_STOLEN_TOKEN = 31  # jump to `otherwise` if the stolen token is accepted; flag: expiry and revocation are checked
     CHECK_TOKEN = 32  # jump to `otherwise` unless the user's token needs a refresh
+    # Control flow of routes and of cache-aside (branching.py).
+    ROUTE = 33  # continue at one of the next `count` JUMPs, which hold: weight (`probability`), component (`operand`), CALL (`otherwise`)
+    JUMP_IF_FOUND = 34  # continue at `target` if the last CALL returned a value
+    REPEAT = 35  # repeat from `target`, `count` times in all
 
 
 class RetryMode(KernelEnum):
@@ -76,6 +81,7 @@ class Routing(KernelEnum):
     BALANCED = 0  # the one that the link's strategy picks
     LEADER = 1
     REPLICA = 2  # for quorum reads: the CALL's `operand` selects the replica
+    KEY = 3  # sharding: the key selects the instance
 
 
 class NodeState(KernelEnum):

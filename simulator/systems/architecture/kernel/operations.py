@@ -4,6 +4,7 @@ from simulator.engine.chance import uniform
 from simulator.engine.clock import NEVER
 from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
+from simulator.systems.architecture.kernel.branching import execute_branch
 from simulator.systems.architecture.kernel.caches import cache_get, cache_invalidate, cache_put
 from simulator.systems.architecture.kernel.calls import start_call
 from simulator.systems.architecture.kernel.counters import count_error
@@ -75,6 +76,8 @@ def execute(s: View, c: Cells, row: int) -> None:
         connect(s, c, row)
     elif Opcode.SHED_LOAD <= code <= Opcode.AUTHENTICATE:
         execute_gateway_check(s, c, row, code)
+    elif Opcode.ROUTE <= code <= Opcode.REPEAT:
+        execute_branch(s, c, row, code)
     elif code >= Opcode.RANDOM_BRANCH:
         execute_threat(s, c, row, code)
     else:

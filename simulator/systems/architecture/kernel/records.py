@@ -122,6 +122,8 @@ class Task(Record):
     false_votes: int = 0  # responses of Byzantine replicas in a quorum read
     true_votes: int = 0
     dead_letter: bool = False
+    cache_miss: bool = False  # it is a lookup in a look-aside cache that does not have the key
+    found: bool = False  # its last CALL succeeded, and was not such a miss
 
     # Trace
     sent: int = 0  # when the caller sent the call
@@ -150,6 +152,7 @@ class Op(Record):
     target: int = 0  # the `pc` to jump to
     otherwise: int = -1  # the `pc` of the alternative; for a CALL, where to continue if it fails (-1: the task fails)
     bypass: int = -1  # where to continue if a CALL finds no running instance; -1: that is a failure like any other
+    route: int = -1  # the ROUTE that chose this CALL, and chooses again for a retry; -1: none
     retry: RetryMode = RetryMode.LINK_POLICY
     position: int = 0  # index among the endpoint's calls and forks
     samples: int = -1  # its first entry of `samples`; -1: it has none

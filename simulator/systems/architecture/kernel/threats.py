@@ -17,7 +17,7 @@ FALSE_VERSION = 1 << 62
 
 @plain
 def execute_threat(s: View, c: Cells, row: int, code: Opcode) -> None:
-    """Execute one of the operations from RANDOM_BRANCH on."""
+    """Execute one of the operations from RANDOM_BRANCH to CHECK_TOKEN."""
     task = s.tasks[row]
     op = s.ops[task.pc]
     if code == Opcode.TALLY:
