@@ -33,6 +33,9 @@ OWN_ACTIONS = (
                N_("client traffic is now {factor}× the initial rate")),
     ActionSpec("zone_fails", N_("Crash a zone"), "", (), "", (ZONE,), "", N_("zone {zone} is down")),
     ActionSpec("zone_returns", N_("Restart a zone"), "", (), "", (ZONE,), "", N_("zone {zone} is back up")),
+    ActionSpec("deploy", N_("Deploy a new version"), "node", (), "",
+               (Param("factor", N_("Slowdown factor of the new version"), 1.0, 0.01, 1000.0),), "",
+               N_("began a rolling deploy of {service}")),
 )
 ACTIONS = (*OWN_ACTIONS, *[spec for spec in FAULTS if spec.kind in STANDARD_FAULTS])
 
@@ -41,6 +44,15 @@ def slow_down(world: World, node: Instance, factor: float) -> None:
     """Make all work of an instance take `factor` times as long."""
     part = world.run.program.components[node.role]
     world.run.command(Command.SLOW, node.index, factor / (part.speed if part.kind == "service" else 1.0))
+
+
+def deploy(world: World, node: Instance, factor: float) -> dict[str, str]:
+    """Begin a rolling deploy of the service that an instance belongs to. Returns the values for the action's sentence."""
+    part = world.run.program.components[node.role]
+    if part.kind != "service" or part.rollout is None:
+        raise ActionRefused("target", N_("{name} cannot be deployed: only a service with “Rolling deploys” can."), name=part.name)
+    world.run.replica_sets[part.name].deploy(factor)
+    return {"service": part.name}
 
 
 def flush_caches(world: World) -> None:
@@ -87,24 +99,29 @@ def crash_zone(world: World, zone: int) -> None:
     for node in _in_zone(world, zone, "up", "paused"):
         world.crash(node)
         world.report_health(node)
+    world.failed_zones.add(zone)
 
 
 def restart_zone(world: World, zone: int) -> None:
     """Restart all instances in a zone that are down."""
-    for node in _in_zone(world, zone, "down"):
+    was_replaced = bool(world.run.replica_sets) and zone in world.failed_zones  # its instances may all have been removed since
+    for node in _in_zone(world, zone, "down", may_be_empty=was_replaced):
         world.restart(node)
+    world.failed_zones.discard(zone)
+    for replicas in world.run.replica_sets.values():
+        replicas.reconcile()
 
 
-def _in_zone(world: World, zone: int, *states: str) -> list[Instance]:
+def _in_zone(world: World, zone: int, *states: str, may_be_empty: bool = False) -> list[Instance]:
     """The zone's instances that are in one of these states. Clients belong to no zone here."""
     component_ids = world.run.state.nodes["component"].tolist()
     nodes = [node for node, node_zone in zip(world.ordered, zones(world.options, component_ids), strict=True)
              if node_zone == zone and node.state in states and world.run.program.components[node.role].kind != "clients"]
-    if not nodes:
+    if not nodes and not may_be_empty:
         raise ActionRefused("params.zone", N_("This action does not apply to any instance in zone {zone}."), zone=zone)
     return nodes
 
 
-PERFORMS: dict[str, Callable[..., None]] = {  # each takes the parameters of its ActionSpec
+PERFORMS: dict[str, Callable[..., dict[str, str] | None]] = {  # each takes the parameters of its ActionSpec
     "attack": scale_attack, "slower": slow_down, "flush": flush_caches, "rate": scale_load, "zone_fails": crash_zone,
-    "zone_returns": restart_zone, "hand_over": transfer_leadership}
+    "zone_returns": restart_zone, "hand_over": transfer_leadership, "deploy": deploy}

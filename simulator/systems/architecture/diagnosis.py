@@ -80,7 +80,7 @@ def _since(run: Run, backlog: Backlog, at_ns: int) -> Diagnosis:
 def _down(run: Run, components: Sequence[Usage]) -> set[int]:
     """Components that are called and have no instance to serve the calls. A cache that callers bypass limits nothing."""
     state = run.state
-    if not state.cells["degraded"][0] and state.components["leader"].min() >= 0:
+    if not state.cells["degraded"][0] and state.components["leader"].min() >= 0 and not run.replica_sets:
         return set()
     running = np.add.reduceat((state.nodes["state"] != NodeState.DOWN.value).astype(np.int64), state.components["first_node"])
     down = set()

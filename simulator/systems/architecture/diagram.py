@@ -11,6 +11,7 @@ from simulator.parts.load.options import Arrivals, Delay, DeterministicService, 
 from simulator.parts.options import Option, quantity
 from simulator.systems.architecture.empirical import MAX_REQUEST_SAMPLES, Time, first_sample
 from simulator.systems.architecture.names import MAX_NAME_LENGTH
+from simulator.systems.architecture.policies import Autoscaling, CircuitBreaker, Rollout
 from simulator.systems.architecture.route_options import Route, routes_option
 from simulator.systems.architecture.steps import MAX_STEPS, Steps
 
@@ -115,6 +116,8 @@ class ServicePart(Option, title=N_("Service")):
     memory_s: float | None = quantity(None, N_("Idempotency key TTL"), "s", ge=0.001, le=86_400 * 90, only_set=True, about=N_(
         "A duplicate that arrives after the key expires is executed again. Empty: keys never expire."))
     endpoints: list[Endpoint] = quantity([Endpoint()], N_("Endpoints"), min_length=1, max_length=50)
+    autoscaling: Autoscaling | None = quantity(None, N_("Autoscaling"), only_set=True, about=N_("Empty: a fixed number of instances."))
+    rollout: Rollout | None = quantity(None, N_("Rolling deploys"), only_set=True, about=N_("Empty: the service cannot be deployed."))
     price: float = _price()
     guessed: list[str] = _guessed()
 
@@ -345,7 +348,9 @@ Drawn = Annotated[Clients | ServicePart | BalancerPart | GatewayPart | CachePart
 
 
 def instance_count(component: Drawn) -> int:
-    """The number of a component's instances. Clients, queues and functions have one."""
+    """The number of a component's instances. Clients, queues and functions have one. A service has room for all that can exist at once."""
+    if component.kind == "service":  # in a deploy, every old instance may still be draining when the last new one starts
+        return max(component.instances, component.autoscaling.max_instances if component.autoscaling else 0) * (1 + bool(component.rollout))
     return 1 if component.kind == "clients" or component.kind == "queue" or component.kind == "function" else component.instances
 
 
@@ -367,3 +372,4 @@ class Link(Option, title=N_("Link")):
     budget: int = quantity(0, N_("Retry budget (tokens)"), ge=0, le=1000, source=f"{GRPC}, maxTokens", about=N_(
         "Each failure costs one token. Retries are allowed only while more than half of the tokens remain. 0: no retry budget."))
     ratio: float = quantity(0.1, N_("Tokens per success"), ge=0, le=1000, source=f"{GRPC}, tokenRatio")
+    circuit_breaker: CircuitBreaker | None = quantity(None, N_("Circuit breaker"), only_set=True, about=N_("Empty: none."))

@@ -8,7 +8,7 @@ from numpy.typing import NDArray
 from simulator.judges.objective import RequestCounts
 from simulator.systems.architecture.backlog import Backlog, current_backlog
 from simulator.systems.architecture.kernel.layout import State
-from simulator.systems.architecture.usage import Snapshot, billed, snapshot
+from simulator.systems.architecture.usage import Snapshot, billed, lifetime_ns, snapshot
 
 MAX_SNAPSHOTS = 32
 """Beyond this, every second snapshot is dropped and the interval doubles."""
@@ -21,6 +21,7 @@ class Evidence:
         self.times: list[int] = []  # of the observations, ascending
         self.accounts: list[tuple[int, RequestCounts]] = []  # (time, account), if the run has an objective
         self.billed_in_warm_up = billed(state)
+        self.lifetime_in_warm_up = lifetime_ns(state)
         self.longest_queue = np.zeros(len(state.nodes), np.int64)  # of each instance
         self._queues: list[NDArray[np.int32]] = []
         self._snapshots, self._stride = [snapshot(state, current_backlog(state))], 4

@@ -14,6 +14,7 @@ REASONS = {
              N_("{share} % of the failures occurred while instances of {part} were down.")),
     "timeouts": ((Outcome.TIMEOUT, Outcome.LATE), N_("{share} % of the failures are timeouts while waiting for {part}.")),
     "refusals": ((Outcome.REJECTED, Outcome.LIMITED), N_("{share} % of the failures are calls that {part} rejected or throttled.")),
+    "circuit_open": ((Outcome.CIRCUIT_OPEN,), N_("{share} % of the failures are calls to {part} that an open circuit breaker rejected.")),
 }
 
 

@@ -68,6 +68,8 @@ class Flow:
         part, profile = self._graph.parts[key[0]], self._graph.profiles[key]
         options = vars(part)
         instances = options.get("instances", 1)
+        if part.kind == "service" and part.autoscaling:
+            instances = max(instances, part.autoscaling.max_instances)
         cores = QUEUE_CORES if part.kind == "queue" else options.get("cores", inf)
         limits = [_served(instances * cores, profile.work_s, self._duration_s),
                   _served(instances * _concurrency(part, key[1]), profile.latency_s, self._duration_s)]

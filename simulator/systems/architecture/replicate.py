@@ -14,12 +14,11 @@ from simulator.judges.load import account
 from simulator.judges.tail import NOTHING
 from simulator.parts.jit.tables import Floats, Ints
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import instance_count
-from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES
+from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES, Outcome
 from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.simulation import Architecture
-from simulator.systems.architecture.summary import cost_per_h
-from simulator.systems.architecture.usage import busy_ns, function_shares, functions_ns
+from simulator.systems.architecture.summary import cost_per_h, mean_instances
+from simulator.systems.architecture.usage import busy_ns, function_shares, functions_ns, presence, unready_ns
 from simulator.systems.architecture.verdicts import Requests, assess, hanging_users, message_results, results_by_type, unanswered
 
 HOUR_NS = 3600 * S
@@ -35,6 +34,7 @@ class Counts:
     cache_lookups: int
     cache_hits: int
     functions_ns: Floats  # usage.functions_ns
+    unready_ns: Ints  # usage.unready_ns
 
 
 def replicate(facts: System, config: Config, seed: int, order: Order) -> Replication:
@@ -68,7 +68,7 @@ def replicate(facts: System, config: Config, seed: int, order: Order) -> Replica
 def _counts(state: State) -> Counts:
     hits = int(state.caches["hits"].sum())
     return Counts(int(state.clients["sent"][state.clients["hostile"] == 0].sum()), busy_ns(state).astype(float),
-                  int(state.links["retries"].sum()), hits + int(state.caches["misses"].sum()), hits, functions_ns(state))
+                  int(state.links["retries"].sum()), hits + int(state.caches["misses"].sum()), hits, functions_ns(state), unready_ns(state))
 
 
 def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before: Counts) -> Replication:
@@ -76,7 +76,8 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
     assessment, now = assess(run, 0), _counts(run.state)
     stability, requests = assessment.stability, Requests(run, assessment.unfinished.open)
     span_ns, sent = run.now_ns - run.warm_ns, now.sent - before.sent
-    utilisations = _utilisations(run, (now.busy_ns - before.busy_ns) / span_ns, (now.functions_ns - before.functions_ns) / span_ns)
+    utilisations = _utilisations(run, (now.busy_ns - before.busy_ns) / span_ns, (now.functions_ns - before.functions_ns) / span_ns,
+                                 (now.unready_ns - before.unready_ns) / span_ns)
     missed, latencies = unanswered(run, requests, assessment.unfinished), requests.latencies()
     first = int(times.searchsorted(order.warm_ns))
     worst = first + int(levels[first:].argmax())
@@ -92,25 +93,27 @@ def _measure(run: Architecture, order: Order, times: Ints, levels: Ints, before:
     if order.objective is not None:
         slo = account(requests, order.objective, missed, latencies)
         scalars |= {"asked": slo.total, "timely": slo.timely}
-    failures = {OUTCOME_NAMES[outcome]: int(requests.outcomes[outcome]) for outcome in FAILURES}
+    failures = {OUTCOME_NAMES[outcome]: int(requests.outcomes[outcome]) for outcome in FAILURES
+                if outcome != Outcome.CIRCUIT_OPEN or len(run.state.breakers)}
     return Replication(scalars, failures, _extras(run, requests, now, before, utilisations), stability.stable, stability.template,
                        stability.params, latencies.rows, latencies.shortest, latencies.longest, times, levels)
 
 
-def _utilisations(run: Architecture, cores: Floats, functions: Floats) -> dict[str, float]:
-    """The utilisation of each component's cores, or of a function's concurrency limit. cores, functions: time averages of Counts."""
+def _utilisations(run: Architecture, cores: Floats, functions: Floats, unready: Floats) -> dict[str, float]:
+    """The utilisation of each component's cores, or of a function's concurrency limit. The arrays are time averages of Counts."""
+    capacity = run.state.nodes["cores"] * presence(cores / run.state.nodes["cores"], unready)
     names = [function.name for function in run.config.functions]
     utilisations: dict[str, float] = dict(zip(names, function_shares(run.state, functions[0], functions[1]).tolist(), strict=True))
     for number, part in enumerate(run.config.parts):
         if part.kind not in ("clients", "function"):
             nodes = nodes_of(run.state, number)
-            utilisations[part.name] = float(cores[nodes].sum() / run.state.nodes["cores"][nodes].sum())
+            utilisations[part.name] = float(cores[nodes].sum() / capacity[nodes].sum())
     return utilisations
 
 
 def _mean_instances(run: Architecture) -> float:
     """The number of instances, plus the mean number of function environments."""
-    instances = sum(instance_count(part) for part in run.config.parts if part.kind not in ("clients", "function"))
+    instances = sum(mean_instances(run, part) for part in run.config.parts if part.kind not in ("clients", "function"))
     pools = run.state.pools
     areas = pools["busy_area"] + pools["idle_area"] + (pools["busy"] + pools["idle"]) * float(run.now_ns)
     return float(instances + areas.sum() / run.now_ns)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
 
 from simulator.engine.system import System
@@ -15,6 +16,7 @@ from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.program import Program
 
 if TYPE_CHECKING:
+    from simulator.systems.architecture.replicas import ReplicaSet
     from simulator.systems.architecture.segment_writer import SegmentWriter
     from simulator.systems.architecture.world import Instance, World
 
@@ -35,6 +37,7 @@ class Run(Protocol):
     recording: SegmentWriter
     objective: Objective | None
     evidence: Evidence
+    replica_sets: dict[str, ReplicaSet]  # of the services with autoscaling or rolling deploys, by name
 
     @property
     def cells(self) -> Cells:
@@ -46,6 +49,12 @@ class Run(Protocol):
 
     def command(self, command: Command, target: int, factor: float = 1.0) -> None:
         """Have the kernel execute a command now."""
+
+    def call_later(self, delay_ns: int, callback: Callable[[], None]) -> None:
+        """Schedule a function."""
+
+    def register(self, node: Instance, is_registered: bool) -> None:
+        """Let callers learn that an instance has been added or is being removed."""
 
     def detect(self, node: Instance, up: bool) -> None:
         """Schedule the detection of an instance's crash or restart."""

@@ -9,7 +9,8 @@ from simulator.systems.architecture.backlog import Backlog
 from simulator.systems.architecture.kernel.enums import Stage
 from simulator.systems.architecture.kernel.layout import State
 
-COPIED = ("cells", "nodes", "components", "links", "clients", "pools", "caches", "outcomes", "critical_path", "failure_origins")
+COPIED = ("cells", "nodes", "components", "links", "breakers", "clients", "pools", "caches", "outcomes", "critical_path",
+          "failure_origins")
 _COLD_START = Stage.COLD_START.value
 
 

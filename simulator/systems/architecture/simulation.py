@@ -29,11 +29,12 @@ from simulator.systems.architecture.kernel.records import Cells
 from simulator.systems.architecture.link_use import optional_components
 from simulator.systems.architecture.program import Program
 from simulator.systems.architecture.recorded import recorded
+from simulator.systems.architecture.replicas import ReplicaSet
 from simulator.systems.architecture.result_types import SpanSummary, Summary
 from simulator.systems.architecture.segment_writer import SegmentWriter
 from simulator.systems.architecture.state import new_state, with_eligible, with_larger_heap, with_more_tasks
 from simulator.systems.architecture.summary import summary
-from simulator.systems.architecture.usage import billed
+from simulator.systems.architecture.usage import billed, lifetime_ns
 from simulator.systems.architecture.verdicts import take_account
 from simulator.systems.architecture.world import Instance, World
 
@@ -81,11 +82,14 @@ class Architecture:
         self.objective: Objective | None = None
         self.evidence = Evidence(self.state)
         self.command(Command.START, 0)
+        self.replica_sets = {part.name: ReplicaSet(self, part) for part in config.parts
+                             if part.kind == "service" and (part.autoscaling or part.rollout)}
         if self.warm_ns:
-            self._call_later(self.warm_ns - 1, self._end_warm_up)
+            self.call_later(self.warm_ns - 1, self._end_warm_up)
 
     def _end_warm_up(self) -> None:
         self.evidence.billed_in_warm_up = billed(self.state)
+        self.evidence.lifetime_in_warm_up = lifetime_ns(self.state)
 
     def _switch_to_compiled_kernel(self) -> None:
         """Leave plain Python if the compiled kernel has become available."""
@@ -151,7 +155,8 @@ class Architecture:
         self._cached_backlog = None
         self._run_kernel(self.now_ns, command, target, factor)
 
-    def _call_later(self, delay_ns: int, callback: Callable[[], None]) -> None:
+    def call_later(self, delay_ns: int, callback: Callable[[], None]) -> None:
+        """Schedule a function. It runs after the kernel's events of the same time."""
         heappush(self._callbacks, (self.now_ns + delay_ns, next(self._callback_order), callback))
 
     # Actions and faults
@@ -179,20 +184,28 @@ class Architecture:
     def detect(self, node: Instance, up: bool) -> None:
         """Let callers detect an instance's crash or restart after the detection time. A database without a leader elects one."""
         component_id, detection_ns = int(self.state.nodes["component"][node.index]), laws.whole(self.config.detection_ms * MS)
-        self._call_later(detection_ns, partial(self._update_eligible, component_id))
+        self.call_later(detection_ns, partial(self._update_eligible, component_id))
         part = self.config.parts[component_id]
         if part.kind != "store":
             return
         database = self.state.components[component_id]
         if not up and database.leader == node.index:
             database.leader = -1
-            self._call_later(laws.whole(part.failover_s * S), partial(self._elect_leader, component_id))
+            self.call_later(laws.whole(part.failover_s * S), partial(self._elect_leader, component_id))
         elif up and database.leader < 0:
-            self._call_later(detection_ns, partial(self._elect_leader, component_id))
+            self.call_later(detection_ns, partial(self._elect_leader, component_id))
 
     def _update_eligible(self, component_id: int) -> None:
-        nodes = [node.index for node in self.cluster.instances(component_id) if node.state not in ("down", "removed")]
+        nodes = [node.index for node in self.cluster.instances(component_id) if node.is_registered and node.state != "down"]
         self.state = with_eligible(self.state, self.program, component_id, nodes)
+
+    def register(self, node: Instance, is_registered: bool) -> None:
+        """Let callers learn that an instance has been added or is being removed. They learn nothing about crashes from this."""
+        state, node.is_registered = self.state, is_registered
+        component_id = int(state.nodes["component"][node.index])
+        component = state.components[component_id]
+        others = set((component.first_node + state.eligible[component_id, :component.eligible_count]).tolist()) - {node.index}
+        self.state = with_eligible(state, self.program, component_id, sorted(others | {node.index} if is_registered else others))
 
     def _elect_leader(self, component_id: int) -> None:
         """The most up-to-date replica becomes the leader. Acknowledged writes that it lacks are lost."""
@@ -221,13 +234,13 @@ class Architecture:
 
     def actions(self) -> list[tuple[str, str, str]]:
         """(kind, target, reason) of every action on an instance or on the whole system. The reason is empty if it would have an effect."""
-        actions = []
+        actions, deployable = [], {name for name, replicas in self.replica_sets.items() if replicas.service.rollout}
         for spec in self.facts.actions:
             reason = self.facts.refuses.get(spec.kind, "")
             if spec.role == "":
                 actions.append((spec.kind, "", reason))
             for node in self.cluster.ordered:
-                if spec.suits(node.role):
+                if spec.suits(node.role) and (spec.kind != "deploy" or node.role in deployable):
                     actions.append((spec.kind, node.id, reason or spec.refused(node.id, node.state)))
         return actions
 

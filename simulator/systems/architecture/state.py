@@ -15,11 +15,12 @@ from simulator.parts.load.rate_curve import cumulated
 from simulator.parts.load.workload import THINKING
 from simulator.systems.architecture import diagram
 from simulator.systems.architecture.attacks import threat_table
+from simulator.systems.architecture.breakers import breaker_arrays
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.diagram import CachePart, Clients, Drawn, instance_count
 from simulator.systems.architecture.functions import MAX_FUNCTION_DURATION, function_arrays, redelivery_table, unreserved_limit
 from simulator.systems.architecture.gateways import rate_limiter_table, tracks_connections
-from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, TIME_USES
+from simulator.systems.architecture.kernel.enums import OUTCOME_SLOTS, TIME_USES, NodeState, Phase
 from simulator.systems.architecture.kernel.feature_records import Bucket, Cache, CacheEntry, Connection, CoreSlot, SideEffect
 from simulator.systems.architecture.kernel.layout import ANONYMOUS, TRACKED_REQUESTS, LogColumn, State, nodes_of
 from simulator.systems.architecture.kernel.records import (
@@ -87,11 +88,13 @@ def new_state(program: Program, seed: int, warm_ns: int, logs_calls: bool, recor
         call_log=np.zeros((CALL_LOG_ROWS if logs_calls else 0, len(LogColumn)), np.int64),
         violations=new_table(Violation, MAX_VIOLATIONS),
         **load,
+        **breaker_arrays(program),
         **_balancing_arrays(program, seed, nodes, users),
         **function_arrays(config, seed, keys))
     for component_id in range(len(components)):
         instances = nodes_of(state, component_id)
-        state = with_eligible(state, program, component_id, range(instances.start, instances.stop))
+        ready = instances.start + np.flatnonzero(nodes["phase"][instances] == Phase.READY.value)
+        state = with_eligible(state, program, component_id, ready.tolist())
     return state
 
 
@@ -177,6 +180,10 @@ def _nodes(config: Config) -> Table[Node]:
     for field, kind in (("cache", "cache"), ("pool", "function")):
         is_of_kind = np.array([part.kind == kind for part in config.parts])[nodes["component"]]
         nodes[field][is_of_kind] = np.arange(is_of_kind.sum())
+    for number, part in enumerate(config.parts):
+        if part.kind == "service" and instance_count(part) > part.instances:
+            spare = np.flatnonzero(nodes["component"] == number)[part.instances:]
+            nodes["state"][spare], nodes["phase"][spare] = NodeState.DOWN.value, Phase.OFF.value
     return nodes
 
 
@@ -275,6 +282,7 @@ def _link(program: Program, seed: int, source: str, target: str, options: diagra
         retry_tokens=options.budget,
         max_retry_tokens=options.budget,
         token_ratio=options.ratio,
+        has_breaker=options.circuit_breaker is not None,
         delay_key=key(seed, f"key/{source}->{target}"),
         backoff_key=key(seed, f"backoff_key/{source}->{target}"),
         pick_key=key(seed, f"pick_key/{source}->{target}"))

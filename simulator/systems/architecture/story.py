@@ -14,6 +14,7 @@ STORY: dict[str, tuple[Line, ...]] = {
                ({"outcome": "crashed"}, N_("The call from {node} fails because {src} crashed.")),
                N_("{src} returns an error to {node}.")),
     "slower": (N_("{target} now takes {factor}× as long."),),
+    "deploy": (N_("A rolling deploy of {service} begins."),),
     "flush": (N_("All caches are flushed."),),
     "hand_over": (N_("The databases fail over to new primaries."),),
     "attack": (N_("Attack traffic is now {factor}× the initial rate."),),

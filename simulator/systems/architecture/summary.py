@@ -8,9 +8,10 @@ from simulator.engine.words import N_
 from simulator.parts.jit.tables import Floats
 from simulator.parts.load.histogram import Histogram
 from simulator.systems.architecture.attacks import threat_metrics
+from simulator.systems.architecture.breakers import breaker_metrics
 from simulator.systems.architecture.diagram import Drawn, FunctionPart, instance_count
 from simulator.systems.architecture.invariants import applicable_invariants, violations
-from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES, TIME_USES, Outcome, TimeUse
+from simulator.systems.architecture.kernel.enums import FAILURES, OUTCOME_NAMES, TIME_USES, Outcome, Phase, TimeUse
 from simulator.systems.architecture.kernel.feature_records import Pool
 from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.outbox import unmatched
@@ -27,7 +28,7 @@ from simulator.systems.architecture.result_types import (
 )
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.segment_writer import message_totals
-from simulator.systems.architecture.usage import billed, busy_ns, function_shares, functions_ns
+from simulator.systems.architecture.usage import billed, busy_ns, function_shares, functions_ns, lifetime_ns, presence, unready_ns
 from simulator.systems.architecture.verdicts import verdicts
 
 
@@ -88,14 +89,15 @@ def _components(run: Run, span_s: float) -> list[ComponentSummary]:
     paths = state.critical_path.reshape(len(state.components), TIME_USES)
     total, ok = float(paths.sum()), int(state.outcomes[:, Outcome.OK].sum())
     utilisations, longest = _utilisations(run), np.maximum(state.nodes["longest_queue"], run.evidence.longest_queue)
+    weights = presence(utilisations, unready_ns(state) / max(1, run.now_ns))
     for number, part in enumerate(run.config.parts):
         instances = nodes_of(state, number)
         nodes, mean_ms = state.nodes[instances], [float(ns) / ok / MS if ok else None for ns in paths[number]]
         rows.append(ComponentSummary(
             name=part.name,
             kind=part.kind,
-            instances=len(nodes),
-            utilisation=float(utilisations[instances].mean()),
+            instances=int((nodes["phase"] != Phase.OFF.value).sum()),
+            utilisation=float(utilisations[instances].sum() / weights[instances].sum()),
             answered=int((nodes["responses"] - nodes["failed"]).sum()),
             failed=int(nodes["failed"].sum()),
             longest_queue=int(longest[instances].max()),
@@ -116,10 +118,20 @@ def _utilisations(run: Run) -> Floats:
     return utilisations
 
 
+def mean_instances(run: Run, part: Drawn) -> float:
+    """The mean number of a component's instances after the warm-up, including those that were starting or draining."""
+    if part.name not in run.replica_sets:
+        return instance_count(part)
+    if run.now_ns <= run.warm_ns:
+        return run.replica_sets[part.name].desired
+    lifetimes = (lifetime_ns(run.state) - run.evidence.lifetime_in_warm_up)[nodes_of(run.state, run.program.names.index(part.name))]
+    return float(lifetimes.sum(dtype=float)) / (run.now_ns - run.warm_ns)
+
+
 def cost_per_h(run: Run, part: Drawn) -> float:
     """The hourly cost of a component. Instances are billed by the hour, and functions by calls and GB-seconds after the warm-up."""
     if part.kind != "function":
-        return 0.0 if part.kind == "clients" else float(part.price * instance_count(part))
+        return 0.0 if part.kind == "clients" else float(part.price * mean_instances(run, part))
     hours = (run.now_ns - run.warm_ns) / S / 3600
     if hours <= 0:
         return 0.0
@@ -174,6 +186,9 @@ def _metrics(run: Run, components: list[ComponentSummary], queues: list[QueueSum
         unpublished, unwritten = unmatched(run.program, state)
         metrics.append(metric("unpublished", N_("Written, not published"), unpublished))
         metrics.append(metric("unwritten", N_("Published, not written"), unwritten))
+    for replicas in run.replica_sets.values():
+        metrics += replicas.metrics(mean_instances(run, replicas.service))
+    metrics += breaker_metrics(state)
     metrics += threat_metrics(run.config, state, span_s)
     cost = sum(component["cost"] for component in components)
     if cost:

@@ -11,7 +11,7 @@ from simulator.engine.clock import NEVER, S
 from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.backlog import Backlog
 from simulator.systems.architecture.diagram import Drawn
-from simulator.systems.architecture.kernel.enums import NodeState
+from simulator.systems.architecture.kernel.enums import NodeState, Phase
 from simulator.systems.architecture.kernel.layout import State
 
 COUNTS = ("responses", "refusals", "honest_responses", "rejected", "throttled", "throttled_by_scaling", "throttled_by_streams", "expired",
@@ -34,6 +34,7 @@ class Area(IntEnum):
     BUSY_THREADS = 2  # of a function: calls being served
     THREAD_QUEUE = 3  # of a function: calls queued for an environment
     CALLS_IN_PROGRESS = 4
+    UNREADY = 5  # 1 while an instance is starting, draining or off
 
 
 class Snapshot(NamedTuple):
@@ -128,6 +129,26 @@ def busy_ns(state: State) -> Ints:
     return busy
 
 
+def unready_ns(state: State) -> Ints:
+    """[node]: the total time for which it was starting, draining or off."""
+    unready: Ints = state.nodes["unready_area"] + (state.nodes["phase"] != Phase.READY.value) * state.cells["now"][0]
+    return unready
+
+
+def lifetime_ns(state: State) -> Ints:
+    """[node]: the total time for which it existed, and was billed."""
+    lifetime: Ints = (state.nodes["phase"] != Phase.OFF.value) * state.cells["now"][0] - state.nodes["off_area"]
+    return lifetime
+
+
+def presence(shares: Floats, unready: Floats | float) -> Floats:
+    """[node]: the weight of an instance in its component's utilisation: the share of the time for which it was ready.
+
+    shares: its utilisation over the whole time. An instance that works while it drains counts for as long as it does.
+    """
+    return np.minimum(1.0, np.maximum(shares, 1.0 - unready))
+
+
 def functions_ns(state: State) -> Floats:
     """[2, pool]: the total time so far for which environments were busy, and for which calls were served."""
     pools, now = state.pools, state.cells["now"][0]
@@ -149,7 +170,8 @@ def snapshot(state: State, backlog: Backlog) -> Snapshot:
         nodes["core_queue_area"] + nodes["core_queue"] * now,
         nodes["thread_area"] + (nodes["threads"] - nodes["free_threads"]) * now,
         nodes["thread_queue_area"] + nodes["thread_queue"] * now,
-        nodes["residence"]], float)
+        nodes["residence"],
+        unready_ns(state)], float)
     if len(pools):
         functions = nodes["pool"] >= 0
         areas[Area.BUSY_CORES, functions], areas[Area.BUSY_THREADS, functions] = functions_ns(state)
@@ -172,8 +194,8 @@ def usage(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot)
     nodes, first = state.nodes, state.components["first_node"]
     mean = (now.areas - before.areas) / max(1, now.at_ns - before.at_ns)
     is_database = np.array([part.kind == "store" for part in parts])
-    cores = component_utilisation(state, mean[Area.BUSY_CORES] / nodes["cores"], mean[Area.CORE_QUEUE], is_database)
-    pools = component_utilisation(state, _pool_shares(state, mean), mean[Area.THREAD_QUEUE], is_database)
+    cores = component_utilisation(state, mean[Area.BUSY_CORES] / nodes["cores"], mean[Area.CORE_QUEUE], is_database, mean[Area.UNREADY])
+    pools = component_utilisation(state, _pool_shares(state, mean), mean[Area.THREAD_QUEUE], is_database, mean[Area.UNREADY])
     sent = [np.bincount(state.links["target"], count, len(parts)) for count in now.links[:2] - before.links[:2]]
     may_grow = np.zeros(len(parts), bool)
     may_grow[nodes["pool"][first] >= 0] = state.pools["environments"] < state.pools["limit"]
@@ -225,11 +247,12 @@ def _pool_shares(state: State, mean: Floats) -> Floats:
     return shares
 
 
-def component_utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools) -> Floats:
+def component_utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools, unready: Floats | float = 0.0) -> Floats:
     """By component: the mean over its instances that are not down, or the share of one that is overloaded. A database is as busy as its
     busiest instance, since only the leader takes writes. The state may be stacked by sample (sample_buffer.py)."""
-    first, is_running = np.atleast_2d(state.components["first_node"])[0], state.nodes["state"] != NodeState.DOWN.value
-    mean = np.add.reduceat(shares * is_running, first, -1) / np.maximum(1, np.add.reduceat(is_running.astype(np.int64), first, -1))
+    first = np.atleast_2d(state.components["first_node"])[0]
+    counts = (state.nodes["state"] != NodeState.DOWN.value) | (state.nodes["phase"] != Phase.READY.value)
+    mean = np.add.reduceat(shares * counts, first, -1) / np.maximum(1e-9, np.add.reduceat(presence(shares, unready) * counts, first, -1))
     stands_for = by_busiest[state.nodes["component"]] | ((shares >= HOT) & (queued >= HOT_QUEUE))
     utilisations: Floats = np.minimum(1.0, np.maximum(mean, np.maximum.reduceat(shares * stands_for, first, -1)))
     return utilisations

@@ -20,12 +20,13 @@ from simulator.systems.architecture import queues
 from simulator.systems.architecture.backlog import Backlog, Unfinished, open_requests, unfinished
 from simulator.systems.architecture.diagnosis import bottleneck, bottleneck_report, describe, last_quarter
 from simulator.systems.architecture.failure_origins import failure_origins
-from simulator.systems.architecture.kernel.enums import Outcome
+from simulator.systems.architecture.kernel.enums import Outcome, Phase
 from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.link_use import unused_link
 from simulator.systems.architecture.result_types import Verdicts
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.usage import busy_ns
+from simulator.systems.architecture.world import ABSENT
 
 # Stability
 
@@ -45,9 +46,10 @@ def assess(run: Run, since_ns: int) -> Assessment:
         return Assessment(stability.judge(times, lengths.reshape(len(times), len(run.state.nodes)), 1.0), [], work)
     departures, unstable = _departure_ns(run, work.backlog), {}
     for number, part in enumerate(run.config.parts):
-        nodes = nodes_of(run.state, number)
-        if part.kind != "clients" and lengths[-1, nodes].any():
-            verdict = stability.judge(times, lengths[:, nodes], departures[nodes], [node.id for node in run.cluster.ordered[nodes]])
+        if part.kind != "clients" and lengths[-1, nodes_of(run.state, number)].any():
+            present = [node for node in run.cluster.instances(number) if node.state not in ABSENT or lengths[-1, node.index]]
+            nodes = [node.index for node in present]
+            verdict = stability.judge(times, lengths[:, nodes], departures[nodes], [node.id for node in present])
             if not verdict.stable:
                 unstable[number] = verdict
     growing = [*unstable] or _stalling(run, work)
@@ -88,7 +90,8 @@ def _departure_ns(run: Run, backlog: Backlog) -> Floats:
 
 def _arrivals(state: State) -> Floats:
     """[node]: an estimate of the calls received so far. An instance that has hardly ever responded is measured by this."""
-    per_instance = np.bincount(state.links["target"], state.links["attempts"], len(state.components)) / state.components["node_count"]
+    instances = np.add.reduceat((state.nodes["phase"] != Phase.OFF.value).astype(np.int64), state.components["first_node"])
+    per_instance: Floats = np.bincount(state.links["target"], state.links["attempts"], len(state.components)) / np.maximum(1, instances)
     return per_instance[state.nodes["component"]]
 
 

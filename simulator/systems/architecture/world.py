@@ -5,16 +5,20 @@ Most public names here, such as `judge` and `action_row`, are given by those mod
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from types import SimpleNamespace
 from typing import TYPE_CHECKING, cast
 
 from simulator.engine.telling import Operation, Telling, wiring
-from simulator.systems.architecture.kernel.enums import Command
+from simulator.systems.architecture.kernel.enums import Command, Phase
 from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.run import Run
 
 if TYPE_CHECKING:
     from simulator.engine.actor import Node
     from simulator.engine.cluster import Cluster
+
+ABSENT = ("starting", "off")
+"""The states of an instance that autoscaling or a deploy has yet to bring up, or has removed. They are not faults."""
 
 
 @dataclass(slots=True)
@@ -25,13 +29,16 @@ class Disk:
 
 
 class Instance:
-    """An instance of a component. index: its row of the kernel's nodes. role: the component's name."""
+    """An instance of a component. index: its row of the kernel's nodes. role: the component's name.
 
-    __slots__ = ("disk", "drift_ppm", "handling_ns", "id", "index", "links", "role", "skew_ns", "state")
+    state: "up", "paused" or "down", or one of ABSENT. is_registered: callers regard it as an instance of its component.
+    """
 
-    def __init__(self, index: int, id: str, role: str) -> None:
+    __slots__ = ("disk", "drift_ppm", "handling_ns", "id", "index", "is_registered", "links", "role", "skew_ns", "state")
+
+    def __init__(self, index: int, id: str, role: str, exists: bool = True) -> None:
         self.index, self.id, self.role = index, id, role
-        self.state = "up"
+        self.state, self.is_registered = "up" if exists else "off", exists
         self.handling_ns = self.skew_ns = 0
         self.drift_ppm = 0.0
         self.disk = Disk()
@@ -39,8 +46,8 @@ class Instance:
 
     @property
     def engine_state(self) -> str:
-        """`state`, under the name that the engine's faults use."""
-        return self.state
+        """`state`, under the name that the engine's faults use. They and the nemesis ignore an instance that is "removed"."""
+        return "removed" if self.state in ABSENT else self.state
 
     @engine_state.setter
     def engine_state(self, state: str) -> None:
@@ -80,13 +87,15 @@ class World:
     def __init__(self, run: Run) -> None:
         self.run, self.facts, self.options = run, run.facts, run.config
         self.telling = Telling(run.trace if run.keep else None, (), {})
-        self.ordered = [Instance(index, id, role) for index, (id, role) in enumerate(run.config.instance_roles.items())]
+        exists = (run.state.nodes["phase"] != Phase.OFF.value).tolist()
+        self.ordered = [Instance(index, id, role, exists[index]) for index, (id, role) in enumerate(run.config.instance_roles.items())]
         self.nodes = {node.id: node for node in self.ordered}
         self.cut: set[tuple[str, str]] = set()
         self.altered: dict[tuple[str, str], Wire] = {}
         self._wires: dict[tuple[str, str], Wire] = {}
         self.armed: dict[str, str] = {}  # always empty: architectures have no crash points
         self.came = None
+        self.failed_zones: set[int] = set()  # no new instance starts in these
 
     @property
     def now_ns(self) -> int:
@@ -143,6 +152,8 @@ class World:
         self.run.command(Command.RECOVER, node.index)
         self.run.detect(node, True)
         self.report_health(node)
+        if node.role in self.run.replica_sets:  # a deploy may have been waiting for it
+            self.run.call_later(0, self.run.replica_sets[node.role].reconcile)
 
     def resume(self, node: Instance) -> None:
         """Resume a paused instance."""
@@ -161,7 +172,8 @@ class World:
 
     def report_health(self, node: Instance) -> None:
         """Write an instance's state to the trace."""
-        self.telling.health(self._as_cluster, cast("Node[object]", node))
+        shown = SimpleNamespace(engine_state=node.state, **{name: getattr(node, name) for name in Instance.__slots__})
+        self.telling.health(self._as_cluster, cast("Node[object]", shown))
 
     def report_action(self, row: dict[str, object]) -> None:
         """Write an action to the trace."""
@@ -173,4 +185,5 @@ class World:
 
     def is_degraded(self) -> bool:
         """Whether any instance or link has a fault."""
-        return bool(self.cut) or any(wire.altered for wire in self.altered.values()) or any(node.state != "up" for node in self.ordered)
+        has_faulty_link = bool(self.cut) or any(wire.altered for wire in self.altered.values())
+        return has_faulty_link or any(node.state in ("down", "paused") for node in self.ordered)

@@ -12,6 +12,7 @@ from simulator.engine.clock import NEVER
 from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.branching import choose_route
+from simulator.systems.architecture.kernel.breakers import acquire_permit, record_outcome, release_permit
 from simulator.systems.architecture.kernel.connections import pick_node, pinned_node
 from simulator.systems.architecture.kernel.counters import count_backoff, count_response, count_timeout
 from simulator.systems.architecture.kernel.draws import call_draw
@@ -97,9 +98,10 @@ def start_attempt(s: View, c: Cells, row: int) -> None:
     if timeout_at < NEVER:
         set_timer(s, c, row, timeout_at, Stage.AWAITING_RESPONSE)
 
-    attempt.node = route(s, c, attempt_row)
+    is_permitted = not link.has_breaker or acquire_permit(s, c, attempt_row)
+    attempt.node = route(s, c, attempt_row) if is_permitted else -1
     if attempt.node < 0:
-        attempt.outcome = Outcome.NO_INSTANCE
+        attempt.outcome = Outcome.NO_INSTANCE if is_permitted else Outcome.CIRCUIT_OPEN
         make_ready(s, c, attempt_row, Stage.RETURNING)
         return
     attempt.in_flight = True
@@ -154,6 +156,8 @@ def receive_response(s: View, c: Cells, attempt_row: int) -> None:
         c.event = task.event = attempt.response_message
         task.awaited_id = task.timer = -1
         count_response(s, attempt_row)
+        if attempt.holds_permit:
+            record_outcome(s, c, attempt_row, attempt.outcome != Outcome.OK)
         if attempt.outcome == Outcome.OK:
             if link.max_retry_tokens > 0.0:
                 link.retry_tokens = min(link.max_retry_tokens, link.retry_tokens + link.token_ratio)
@@ -168,6 +172,8 @@ def receive_response(s: View, c: Cells, attempt_row: int) -> None:
         else:
             add_time(s, row, attempt.component, TimeUse.WASTED, c.now - attempt.sent)
             handle_failed_attempt(s, c, row, attempt.outcome)
+    elif attempt.holds_permit:
+        release_permit(s, attempt_row)
     free_task(s, c, attempt_row)
 
 
@@ -177,6 +183,8 @@ def time_out_attempt(s: View, c: Cells, row: int) -> None:
     task = s.tasks[row]
     add_time(s, row, s.tasks[task.awaited_row].component, TimeUse.WASTED, c.now - task.since)
     count_timeout(s, row)
+    if s.tasks[task.awaited_row].holds_permit:
+        record_outcome(s, c, task.awaited_row, True)
     stop_waiting(s, c, row)
     handle_failed_attempt(s, c, row, Outcome.TIMEOUT)
 
@@ -205,7 +213,7 @@ def handle_failed_attempt(s: View, c: Cells, row: int, outcome: Outcome) -> None
     task = s.tasks[row]
     op = s.ops[task.pc]
     link = s.links[op.link]
-    if op.bypass >= 0 and outcome in (Outcome.REFUSED, Outcome.CRASHED, Outcome.NO_INSTANCE):
+    if op.bypass >= 0 and outcome in (Outcome.REFUSED, Outcome.CRASHED, Outcome.NO_INSTANCE, Outcome.CIRCUIT_OPEN):
         task.pc, task.repetition = op.bypass, 0
         make_ready(s, c, row, Stage.RUNNABLE)
         return

@@ -25,7 +25,8 @@ def pinned_node(s: View, c: Cells, attempt_row: int) -> int:
     attempt, address = s.tasks[attempt_row], address_of(s, attempt_row)
     link = s.links[attempt.link]
     connection = s.connections[s.components[link.source].connection_row, address]
-    if address == ANONYMOUS or c.now >= connection.closes_at or s.nodes[connection.node].state == NodeState.DOWN:
+    node = s.nodes[connection.node]
+    if address == ANONYMOUS or c.now >= connection.closes_at or node.state == NodeState.DOWN or node.closed:
         connection.node = pick_node(s, attempt_row)
         connection.closes_at = c.now + link.connection_lifetime if connection.node >= 0 else 0
     return connection.node

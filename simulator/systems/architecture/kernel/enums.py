@@ -92,6 +92,24 @@ class NodeState(KernelEnum):
     PAUSED = 2
 
 
+class Phase(KernelEnum):
+    """Where an instance is in its life (../pods.py). Its NodeState is DOWN while it is STARTING or OFF. Traces hold the values."""
+
+    READY = 0
+    STARTING = 1
+    DRAINING = 2
+    OFF = 3  # it does not exist at present
+
+
+class BreakerState(KernelEnum):
+    """The state of a link's circuit breaker. Traces hold the values."""
+
+    NONE = 0  # the link has no breaker
+    CLOSED = 1
+    OPEN = 2
+    HALF_OPEN = 3
+
+
 class Stage(KernelEnum):
     """The state of a task. The first four are those of tasks in the ready list, and say what the next step is."""
 
@@ -126,6 +144,7 @@ class Outcome(KernelEnum):
     LATE = 7  # the deadline had expired
     LIMITED = 8  # throttled by a rate or concurrency limit
     FAILED = 9  # an application error
+    CIRCUIT_OPEN = 10  # a circuit breaker did not let the call through
 
 
 OUTCOME_NAMES = tuple(outcome.name.lower() for outcome in Outcome)
@@ -215,6 +234,7 @@ class Command(KernelEnum):
     PAUSE = 4  # node
     SLOW = 5  # node: its work takes `factor` times as long
     SET_LOAD = 6  # client: it sends `factor` times its initial rate
+    ADOPT = 7  # node: it continues the durable calls of its component's removed instances
 
 
 class Status(KernelEnum):

@@ -3,10 +3,11 @@
 from simulator.parts.jit.inner import plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.admission import clear_call_queue
+from simulator.systems.architecture.kernel.calls import end_in_flight
 from simulator.systems.architecture.kernel.draws import derive_draw
-from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outcome, Recovery, RetryMode, Stage, ThreadUse
+from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outcome, Phase, Recovery, RetryMode, Stage, ThreadUse
 from simulator.systems.architecture.kernel.events import free_task, make_ready
-from simulator.systems.architecture.kernel.instance_load import track_state_change
+from simulator.systems.architecture.kernel.instance_load import track_departure, track_state_change
 from simulator.systems.architecture.kernel.instances import (
     discard_lost_call,
     dispatch_cores,
@@ -70,6 +71,21 @@ def recover(s: View, c: Cells, node_id: int) -> None:
         elif task.stage == Stage.WORKING and task.timer < 0:
             set_cancellable_timer(s, c, row, c.now + task.due, Stage.WORKING)
     dispatch_cores(s, c, node_id)
+    dispatch_threads(s, c, node_id)
+
+
+@plain
+def adopt(s: View, c: Cells, node_id: int) -> None:
+    """Move the durable calls of removed instances to a running instance of the same component, and continue them there."""
+    for row in range(c.used_rows):
+        task = s.tasks[row]
+        is_left = task.id >= 0 and task.stage == Stage.SUSPENDED and task.component == s.nodes[node_id].component
+        if is_left and s.nodes[task.node].phase in (Phase.OFF, Phase.STARTING):
+            end_in_flight(s, row)
+            if task.load_on_arrival:
+                track_departure(s, c, row)
+            task.node = node_id
+            restart_durable_call(s, c, row)
     dispatch_threads(s, c, node_id)
 
 

@@ -1,13 +1,32 @@
 """The records of optional features: caches, side effects, gateways, queues, threats and functions. Conventions are as in records.py."""
 
 from simulator.parts.jit.tables import Record, StreamKey
-from simulator.systems.architecture.kernel.enums import ReuseOrder
+from simulator.systems.architecture.kernel.enums import BreakerState, ReuseOrder
 
 
 class CoreSlot(Record):
     """A core of an instance, as load-aware strategies see it (instance_load.py)."""
 
     until: int = 0  # when it will have finished all work assigned to it; while the instance is paused, the remaining work
+
+
+class Breaker(Record):
+    """The circuit breaker of a link (breakers.py)."""
+
+    state: BreakerState = BreakerState.NONE
+    since: int = 0  # when it entered the state
+    window: int = 0  # outcomes that it remembers while it is closed
+    min_calls: int = 0
+    threshold: float = 1.0  # of the failure rate
+    open_duration: int = 0
+    trial_calls: int = 0  # attempts that it permits, and outcomes that it remembers, while it is half-open
+    first_slot: int = 0  # of its ring buffer in `breaker_windows`
+    recorded: int = 0  # outcomes since it entered the state
+    failures: int = 0  # among those that it remembers
+    permits: int = 0  # trial calls that are left
+    openings: int = 0
+    short_circuits: int = 0  # attempts that it did not permit
+    time_not_closed: int = 0  # before `since`
 
 
 class Cache(Record):

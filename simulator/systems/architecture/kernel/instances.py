@@ -7,6 +7,7 @@ its response. No work starts after its deadline, and running work is cancelled a
 from simulator.parts.jit.inner import inline, plain
 from simulator.parts.load import laws
 from simulator.systems.architecture.kernel.admission import admit_function_call, finish_function_call
+from simulator.systems.architecture.kernel.breakers import release_permit
 from simulator.systems.architecture.kernel.caches import end_single_flight
 from simulator.systems.architecture.kernel.connections import close_stream
 from simulator.systems.architecture.kernel.counters import count_completion, count_refusal
@@ -45,7 +46,7 @@ def arrive(s: View, c: Cells, row: int) -> None:
     node = s.nodes[call.node]
     call.arrived = call.since = c.now
     c.event = call.event = call.call_message
-    if node.state == NodeState.DOWN:
+    if node.state == NodeState.DOWN or node.closed:
         respond(s, c, row, Outcome.REFUSED)
     elif node.pool >= 0:
         if not admit_function_call(s, c, row):
@@ -181,6 +182,8 @@ def throttle_function_call(s: View, c: Cells, row: int) -> None:
 @plain
 def discard_lost_call(s: View, c: Cells, row: int) -> None:
     """Log and free a call that the network lost and that its caller no longer waits for."""
+    if s.tasks[row].holds_permit:
+        release_permit(s, row)
     log_call(s, c, row)
     free_task(s, c, row)
 

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from simulator.parts.jit.tables import Floats, Grid, Ints, KernelEnum, Table
 from simulator.systems.architecture.kernel.feature_records import (
+    Breaker,
     Bucket,
     Cache,
     CacheEntry,
@@ -87,6 +88,8 @@ class State(NamedTuple):
     components: Table[Component]
     nodes: Table[Node]
     links: Table[Link]
+    breakers: Table[Breaker]  # [link], or empty if no link has one
+    breaker_windows: Ints  # the ring buffers of all breakers: 1 for a failure, 0 for a success
 
     # Load
     clients: Table[Client]

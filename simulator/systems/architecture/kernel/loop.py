@@ -13,7 +13,7 @@ from simulator.systems.architecture.kernel.databases import apply_replicated_wri
 from simulator.systems.architecture.kernel.enums import TIME_USES, Command, EventKind, NodeState, Opcode, Outcome, Stage, Status, TimeUse
 from simulator.systems.architecture.kernel.environments import handle_keep_alive_expiry, handle_prewarm, provision
 from simulator.systems.architecture.kernel.events import make_ready
-from simulator.systems.architecture.kernel.faults import crash, pause, recover, slow
+from simulator.systems.architecture.kernel.faults import adopt, crash, pause, recover, slow
 from simulator.systems.architecture.kernel.function_timeouts import handle_function_timeout
 from simulator.systems.architecture.kernel.instances import arrive, begin, finish_work, refuse, throttle_function_call
 from simulator.systems.architecture.kernel.layout import EVENTS_PER_STEP, TASKS_PER_STEP, View
@@ -67,6 +67,8 @@ def execute_command(s: View, c: Cells, command: int, target: int, factor: float)
         slow(s, c, target, factor)
     elif command == Command.SET_LOAD:
         set_load(s, c, target, factor)
+    elif command == Command.ADOPT:
+        adopt(s, c, target)
 
 
 @inline

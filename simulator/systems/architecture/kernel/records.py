@@ -8,6 +8,7 @@ from simulator.systems.architecture.kernel.enums import (
     NodeState,
     Opcode,
     Outcome,
+    Phase,
     Recovery,
     RetryMode,
     Routing,
@@ -109,6 +110,7 @@ class Task(Record):
     # Resources that it holds
     in_flight: bool = False  # it is counted in `State.in_flight`
     holds_thread: bool = False
+    holds_permit: bool = False  # a circuit breaker let it through and has not seen its outcome
     holds_stream: bool = False  # it counts against the streams of its connection
     single_flight: bool = False  # it fetches a key for which other tasks may wait
     load_on_arrival: int = 0  # calls at its instance when it arrived, itself included; 0: no strategy tracks them
@@ -193,6 +195,11 @@ class Node(Record):
     pool: int = -1  # index of `pools`, if it is a function
     flush_end: int = 0  # when its last scheduled disk flush ends
 
+    phase: Phase = Phase.READY
+    closed: bool = False  # it is shutting down, and refuses new calls
+    unready_area: int = 0  # of being in another phase than READY
+    off_area: int = 0  # of being OFF
+
     cores: int = 1
     free_cores: int = 0
     core_queue: int = 0  # tasks queued for a core
@@ -254,6 +261,7 @@ class Link(Record):
     retry_tokens: float = 0.0  # the current retry budget
     max_retry_tokens: float = 0.0  # 0: there is no budget
     token_ratio: float = 0.0  # tokens that a success returns
+    has_breaker: bool = False
     connection_lifetime: int = 0  # layer 4: how long a connection stays with its instance; 0: every call is balanced
     calls_observe: bool = False  # its strategy has an `observe`, to learn from responses
     calls_served: bool = False  # its strategy has a `served`, which runs at the instances
