@@ -1,7 +1,7 @@
 """The live figures of a segment: rates, errors, latency and use of resources over a sliding window, for each sample.
 
-They are stored in three tables, whose columns are flattened by sample. All have one row more than the samples: the first is for the start
-of the segment, which therefore needs no other. A column that is zero throughout is left out. The viewer reads them in readings.js.
+They are stored in two tables, whose columns are flattened by sample. There is one row more than there are samples: the first is for the
+start of the segment, which therefore needs no other. A column that is zero throughout is left out. The viewer reads them in figures.js.
 
 - `figures`: `t_ns`, `span_ns` (the length of the window), and columns with a value for each component, link (`link_*`), request type
   (`type_*`) or instance (`node_*`). Counts are those in the window unless they describe the state at the sample.
@@ -19,6 +19,7 @@ from simulator.engine.clock import MS, S
 from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.call_totals import CallTotals
 from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, OUTCOME_SLOTS, NodeState, Opcode
+from simulator.systems.architecture.queues import pending
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.sample_buffer import Samples
 from simulator.systems.architecture.sliding_window import SlidingWindow, window_for
@@ -51,11 +52,12 @@ class Figures:
         self._first, self._source = state.components["first_node"].copy(), state.links["source"].copy()
         kinds = np.array([part.kind for part in parts])
         self._is_database, self._is_client, self._is_function = kinds == "store", kinds == "clients", kinds == "function"
-        self._is_awaited = kinds[self._source] != "queue"  # a queue responds before it delivers
+        self._is_awaited = ~np.isin(kinds[self._source], ("queue", "store"))  # these make their calls after they have responded
         self._outgoing = (self._source[:, None] == np.arange(len(parts))) & self._is_awaited[:, None]
         owner = state.endpoints["component"][np.searchsorted(state.endpoints["first_op"], np.arange(len(state.ops)), "right") - 1]
         self._waits = np.isin(np.arange(len(parts)), owner[np.isin(state.ops["code"], WAITS)])
         self._is_origin = _awaited_by_users(run).repeat(OUTCOME_SLOTS)
+        self._last_diagnosis = {"bottleneck": -1, "bottleneck_resource": 0, "saturated": 0, "queued_at": -1}
         self._links, self._requests = [list(ends) for ends in run.program.links], _request_labels(run)
 
     def meta(self) -> dict[str, object]:
@@ -64,8 +66,8 @@ class Figures:
         return {"links": self._links, "requests": self._requests, "outcomes": list(OUTCOME_NAMES),
                 "slo_ms": slo.below_ms if slo and slo.percentile == 0.99 else None}
 
-    def add(self, samples: Samples, calls: Ints, sample_of_call: Ints) -> FigureTables:
-        """The tables of a batch. sample_of_call: the first sample after each call."""
+    def add(self, samples: Samples, calls: Ints, sample_of_call: Ints, diagnoses: Columns) -> FigureTables:
+        """The tables of a batch. sample_of_call: the first sample after each call. diagnoses: the columns of Recent."""
         totals, latencies = self._calls.add(calls, sample_of_call, len(samples.t_ns))
         span_ns, recent = self._window.advance(samples.t_ns, totals | self._counters(samples, totals))
         served, failed = recent["type_ok"].sum(axis=1), recent["type_failed"].sum(axis=1)
@@ -77,6 +79,9 @@ class Figures:
         figures: Columns = {"t_ns": samples.t_ns.astype("f8"), "span_ns": span_ns.astype("f8")}
         for values, dtype in ((counts, "i4"), (means, "f4")):
             figures |= {name: column.astype(dtype).reshape(-1) for name, column in values.items() if column.any()}
+        for name, last in self._last_diagnosis.items():
+            figures[name] = np.append(last, diagnoses[name]).astype("i4")
+            self._last_diagnosis[name] = int(figures[name][-1])
         goodput = np.where(served + failed > 0, _ratio(served, served + failed), np.nan)
         return FigureTables(figures, self._failures(recent),
                             {"recent_p99_ms": p99_ms[1:, -1].astype("f4"), "recent_goodput": goodput[1:].astype("f4")})
@@ -105,7 +110,7 @@ class Figures:
             "busy_ns": busy_ns(state), "core_queue_ns": nodes["core_queue_area"] + nodes["core_queue"] * now,
             "threads_ns": nodes["thread_area"] + (nodes["threads"] - nodes["free_threads"]) * now,
             "thread_queue_ns": nodes["thread_queue_area"] + nodes["thread_queue"] * now, "responses": nodes["responses"],
-            "held": state.nodes["threads"] - nodes["free_threads"], "open": links["attempts"] - attack - logged["logged"],
+            "held": nodes["threads"] - nodes["free_threads"], "open": links["attempts"] - attack - logged["logged"],
             **{name: self._sum(state.caches[name][:, cache_of] * (cache_of >= 0)) for name in ("hits", "misses")},
             **{name: pools[name] for name in ("cold", "waited", "warm", "refused")}, "invoked_ns": functions_ns(state)[1],
             "billed_s": busy_s, "provisioned_s": provisioned_s, "invocations": invocations}
@@ -119,6 +124,7 @@ class Figures:
             "link_rejected": recent["rejected"], "link_open": open_now, "link_waiting": np.minimum(open_now, open_now - recent["open"]),
             "requests": self._of(self._is_client, recent["requests"]),
             "requests_failed": self._of(self._is_client, recent["requests_failed"]),
+            "ended": recent["all_admitted"],
             **{name: recent[name] for name in ("served", "begun", "hits", "misses", "type_ok", "type_failed")},
             **{name: self._of(self._is_function, recent[name]) for name in ("cold", "waited", "warm", "refused")}}
 
@@ -136,10 +142,9 @@ class Figures:
             "attack_threads": self._sum(samples.attack_threads), "outstanding": self._of(self._is_client, state.clients["outstanding"]),
             "primary": (state.components["leader"] + 1) * self._is_database,  # 0: none
             "dead_letters": self._sum(nodes["dead_letters"]),
-            "backlog": self._sum(nodes["accepted"] - nodes["processed"] - nodes["dead_letters"] - nodes["lost"]),
+            "backlog": self._sum(pending(nodes)),
             "busy": self._of(self._is_function, pools["busy"]) - starting, "starting": starting,
-            **{name: self._of(self._is_function, pools[field])
-               for name, field in (("idle", "idle"), ("limit", "limit"), ("cold_starts", "cold"))},
+            "idle": self._of(self._is_function, pools["idle"]), "cold_starts": self._of(self._is_function, pools["cold"]),
             "node_hangs": has_pool & (nodes["free_threads"] == 0) & (recent["held"] == 0) & (recent["responses"] == 0)}
 
     def _latency(self, recent: dict[str, Floats]) -> Values:

@@ -169,9 +169,9 @@ class SegmentWriter:
         samples = self._buffer.take(self._run.state)
         sampled, self._unsampled = np.split(np.concatenate([self._unsampled, *finished]), [samples.logged[-1] - samples.logged[0]])
         sample_of_call = np.arange(1, len(samples.t_ns)).repeat(np.diff(samples.logged))
-        figures = self._figures.add(samples, sampled, sample_of_call)
-        counts = self._sample_counts(samples, rows)
         recent = self.recent.take()
+        figures = self._figures.add(samples, sampled, sample_of_call, recent)
+        counts = self._sample_counts(samples, rows)
         from_ns, self._from_ns = self._from_ns, self._run.now_ns
         if not wanted:
             return {}

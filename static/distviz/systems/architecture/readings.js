@@ -6,12 +6,14 @@
 // older run did not record. Attack traffic appears only in `attack_rate`, `exhausted` and the use of resources.
 //
 // { at_ns, window_ns,
-//   goodput: {offered, served, failed, share, p99_ms,          real users only; offered = served + failed
+//   goodput: {offered, served, failed, share, p99_ms,          real users only; offered = served + failed: the requests that ended
+//     sent,                    the requests that began; more than `offered` while a queue grows. `share` is 0 while all of them hang
+//     requests: [{name, served, failed}],                      by request type
 //     reasons: [{reason: "throttled" | "rejected" | "dropped" | "timeout" | "error" | "down", component, rate}]}    largest first
 //   cost_per_h,
-//   bottleneck: null | {component, resource, saturated, demand, capacity},     mark it only if `saturated`
+//   bottleneck: null | {component, resource, saturated, demand, capacity, queued_at: name | null},     mark it only if `saturated`
 //   components: Map(name -> {                                  in diagram order
-//     kind, rate, p99_ms,
+//     kind, rate: of the calls sent to it, p99_ms: of its successful calls, pending (clients): requests without a response,
 //     errors,                  the SHARE of its calls that fail, rejections included
 //     rejected,                the RATE of calls that it rejects or throttles itself
 //     attack_rate, utilisation, resource: "cores" | "concurrency" | null, queued, queue_limit, wait_ms,
@@ -20,47 +22,59 @@
 //     instances: [{id, state: "up" | "paused" | "down" | "starting" | "draining" | "off", slow, primary, stalled}],
 //     latency: null | {mean_ms, queue_ms, work_ms, downstream: [{component, ms}]},
 //     hit_share (cache), backlog, dead_letters (queue),
-//     function: null | {limit, busy, starting, idle, cold_starts, cold_per_s, warm_per_s, throttled_per_s, cost, cost_per_h, needed},
-//                              busy excludes starting; cold_starts and cost are totals so far
+//     function: null | {limit, busy, starting, idle, cold_starts, cold_per_s, warm_per_s, throttled_per_s, cost, cost_per_h, needed,
+//       waited_per_s, duration_ms},     busy excludes starting; cold_starts and cost are totals so far; waited: for another call's environment
 //     attack: null | {type: "syn_flood" | "slowloris" | "rapid_reset" | "credential_stuffing" | "flood"},     on hostile clients
 //     exhausted: null | {resource: "syn_backlog" | "connections" | "threads" | "cpu", limit, attacker, users, dropped_share,
-//       dropped_per_s}         on the component under attack; attacker, users: how much of `limit` each holds
+//       dropped_per_s, full, type}     on the component under attack; attacker, users: how much of `limit` each holds
 //   }),
 //   links: [{source, target, rate: legitimate attempts, retries: RATE, errors: SHARE, rejected: RATE, attack_rate,
 //     breaker: null | "closed" | "open" | "half_open"}],
 //   threats: [{type: "spoofing" | "tampering" | "replay" | "byzantine" | "stolen_tokens", link: null | {source, target},
 //     component: null | name, active}] }
 
-import { lastSample } from "../../trace/gauges.js";
+import { markAttacks, threatsAt } from "./attacks.js";
+import { findBottleneck } from "./blocking.js";
+import { componentReading, diagramOf, linkReading } from "./component_readings.js";
+import { figuresAt, sampleTime, total } from "./figures.js";
+import { goodputOf } from "./goodput.js";
 
-let cached = {};
+const diagrams = new WeakMap(); // segment -> diagramOf(it)
+const latest = new WeakMap(); // store -> {segment, key, readings}
 
 export function readingsAt(store, t_ns) {
   const segment = store.segment(store.shownAt(t_ns));
   if (!segment) return null;
-  const sample = lastSample(store, t_ns);
-  const at_ns = sample?.samples.t_ns[sample.row] ?? segment.from_ns;
-  if (cached.store !== store || cached.at_ns !== at_ns) cached = { store, at_ns, readings: read(segment, sample, at_ns) };
-  return cached.readings;
+  const [health, actions] = [segment.tables.health, segment.tables.actions].map((rows = []) => rows.filter(({ at_ns }) => at_ns <= t_ns));
+  const key = `${sampleTime(store, segment, t_ns)} ${health.length} ${actions.length}`;
+  const last = latest.get(store);
+  if (last?.segment !== segment || last.key !== key) latest.set(store, { segment, key, readings: read(store, segment, t_ns, changesOf(health, actions)) });
+  return latest.get(store).readings;
 }
 
-function read({ keyframe: { nodes } }, sample, at_ns) {
-  const components = new Map();
-  const links = [];
-  nodes.forEach(({ id, role, state, fields }, index) => {
-    if (!components.has(role)) {
-      const utilisation = sample?.levels.utilisation?.[(sample.row * sample.levels.utilisation.length) / sample.samples.t_ns.length + components.size];
-      components.set(role, {
-        kind: fields.kind, rate: null, p99_ms: null, errors: null, rejected: null, attack_rate: null, utilisation: utilisation >= 0 ? utilisation : null, resource: "cores", queued: 0,
-        queue_limit: null, wait_ms: null, threads: null, blocked_on: null, stalled: false, instances: [], latency: null, hit_share: null, backlog: null, dead_letters: null, function: null,
-        attack: null, exhausted: null,
-      });
-      links.push(...fields.asks.map((target) => ({ source: role, target, rate: null, retries: null, errors: null, rejected: null, attack_rate: null, breaker: null })));
-    }
-    const at = (name) => sample?.levels[name][sample.row * nodes.length + index] ?? 0;
-    components.get(role).queued += at("waiting") + at("outside");
-    components.get(role).instances.push({ id, state, slow: fields.slower > 1, primary: fields.leads === true, stalled: false });
-  });
-  const goodput = { offered: null, served: null, failed: null, share: null, p99_ms: null, reasons: [] };
-  return { at_ns, window_ns: 2e9, goodput, cost_per_h: null, bottleneck: null, components, links, threats: [] };
+/** Map(instance id -> {state, slow}). A fault shows at once, and not only at the next sample. */
+function changesOf(health, actions) {
+  const changes = new Map();
+  for (const { node, state } of health) changes.set(node, { state });
+  for (const { kind, target, params, refused } of actions) if (kind === "slower" && !refused) changes.set(target, { ...changes.get(target), slow: params.factor > 1 });
+  return changes;
+}
+
+function read(store, segment, t_ns, changes) {
+  if (!diagrams.has(segment)) diagrams.set(segment, diagramOf(segment, store.config));
+  const diagram = diagrams.get(segment);
+  const row = figuresAt(store, segment, t_ns);
+  const components = new Map(diagram.components.map((component) => [component.name, componentReading(row, component, changes)]));
+  const links = diagram.links.map((link) => linkReading(row, link));
+  markAttacks(row, diagram.components, components);
+  return {
+    at_ns: row.at_ns, window_ns: row.window_ns, goodput: goodputOf(row, diagram.components, components),
+    cost_per_h: total(diagram.components, ({ name, part }) => costPerHour(part, components.get(name))),
+    bottleneck: findBottleneck(row, diagram.components, components), components, links, threats: threatsAt(store.config, links, row.at_ns),
+  };
+}
+
+/** An instance is paid for unless it is switched off. */
+function costPerHour({ price = 0 }, reading) {
+  return reading.function ? reading.function.cost_per_h : price * reading.instances.filter(({ state }) => state !== "off").length;
 }

@@ -1,0 +1,139 @@
+// The readings of each link and each component by itself; see readings.js. What needs several of them is in blocking.js and attacks.js.
+
+import { ratio, total } from "./figures.js";
+
+/** With fewer unfinished calls, a window without a response can be chance. */
+const STALLED_FROM = 5;
+const STATES = { removed: "off" };
+
+/** The diagram of a segment: components [{name, index, part: its options, nodes: [{node, place}], incoming, outgoing}] and links [{index,
+ *  source, target}]. `incoming` and `outgoing` are links; their ends are components. */
+export function diagramOf({ keyframe, meta }, config) {
+  const byName = new Map();
+  keyframe.nodes.forEach((node, place) => {
+    if (!byName.has(node.role)) {
+      const part = config?.parts.find(({ name }) => name === node.role) ?? {};
+      byName.set(node.role, { name: node.role, index: byName.size, kind: node.fields.kind, part, nodes: [], incoming: [], outgoing: [] });
+    }
+    byName.get(node.role).nodes.push({ node, place });
+  });
+  const components = [...byName.values()];
+  const ends = meta.figures?.links ?? components.flatMap(({ name, nodes }) => nodes[0].node.fields.asks.map((target) => [name, target]));
+  const links = ends.map(([source, target], index) => ({ index, source: byName.get(source), target: byName.get(target) }));
+  for (const link of links) {
+    link.source.outgoing.push(link);
+    link.target.incoming.push(link);
+  }
+  return { components, links };
+}
+
+export function linkReading(row, { index, source, target }) {
+  return {
+    source: source.name, target: target.name, rate: row.rate("link_sent", index), retries: row.rate("link_retries", index),
+    errors: ratio(row.count("link_failed", index), row.count("link_ended", index)), rejected: row.rate("link_rejected", index),
+    attack_rate: row.rate("link_attack", index), breaker: null,
+  };
+}
+
+/** `changes`: Map(instance id -> {state, slow}) since the start of the segment. */
+export function componentReading(row, component, changes) {
+  const { index, kind } = component;
+  const traffic = kind === "clients" ? clientTraffic(row, component) : serverTraffic(row, component);
+  const stalled = isStalled(row, component);
+  const hits = row.count("hits", index);
+  return {
+    kind, ...traffic, p99_ms: row.value("p99_ms", index), ...resources(row, component), blocked_on: null, stalled,
+    instances: instancesOf(row, component, changes, stalled), latency: latencyOf(row, component),
+    hit_share: kind === "cache" ? ratio(hits, hits + row.count("misses", index)) : null,
+    backlog: kind === "queue" ? row.count("backlog", index) ?? levelOf(row, component, "pending") : null,
+    dead_letters: kind === "queue" ? row.count("dead_letters", index) ?? levelOf(row, component, "dead_letters") : null,
+    function: kind === "function" ? functionOf(row, component, traffic) : null, attack: null, exhausted: null,
+  };
+}
+
+const levelOf = (row, { nodes }, ...names) => total(nodes, ({ place }) => total(names, (name) => row.level(name, place)));
+const over = (links, read, name) => total(links, ({ index }) => read(name, index));
+
+function serverTraffic(row, { incoming }) {
+  const rate = (name) => (row.window_ns ? over(incoming, row.rate, name) : null);
+  return {
+    rate: rate("link_sent"), rejected: rate("link_rejected"), attack_rate: rate("link_attack"), pending: null,
+    errors: ratio(over(incoming, row.count, "link_failed"), over(incoming, row.count, "link_ended")),
+  };
+}
+
+function clientTraffic(row, component) {
+  const { index, part: { hostile } } = component;
+  const [sent, failed] = [row.rate("requests", index), row.count("requests_failed", index)];
+  const none = sent === null ? null : 0;
+  return {
+    rate: hostile ? none : sent, attack_rate: hostile ? sent : none, rejected: none, errors: hostile ? null : ratio(failed, failed + row.count("served", index)),
+    pending: row.count("outstanding", index) ?? levelOf(row, component, "waiting"),
+  };
+}
+
+/** Where the queue for threads has a limit, `queued` is that queue: calls that wait for a core already hold a thread. */
+function resources(row, component) {
+  const { index, kind, nodes } = component;
+  if (kind === "clients") return { utilisation: null, resource: null, queued: 0, queue_limit: null, wait_ms: null, threads: null };
+  const queue_limit = row.count("queue_limit", index) || null;
+  const queued = (queue_limit && row.count("queued_for_thread", index)) || (row.count("queued", index) ?? levelOf(row, component, "waiting", "outside"));
+  const limit = row.count("thread_limit", index) ?? total(nodes, ({ node }) => node.fields.threads ?? 0);
+  const recorded = row.level("utilisation", index);
+  return {
+    utilisation: row.meta ? row.value("utilisation", index) : recorded !== null && recorded >= 0 ? recorded : null,
+    resource: kind === "function" ? "concurrency" : "cores", queued, queue_limit,
+    wait_ms: queued === 0 ? 0 : ratio(1000 * queued, drainRate(row, component)),
+    threads: limit ? { used: row.count("threads", index) ?? levelOf(row, component, "taken"), limit } : null,
+  };
+}
+
+/** The rate at which calls leave a component's queues: a message when it is first delivered, a call when it ends. */
+function drainRate(row, component) {
+  return component.kind === "queue" ? startRate(row, component) : row.rate("ended", component.index);
+}
+
+/** The rate at which a component starts to handle legitimate calls, or a queue to deliver messages. */
+export function startRate(row, { index, kind, outgoing }) {
+  return kind === "queue" ? over(outgoing, row.rate, "link_sent") - over(outgoing, row.rate, "link_retries") : row.rate("begun", index);
+}
+
+/** Whether it has held calls for the whole window and completed none. A queue acknowledges at once, so its deliveries count. */
+function isStalled(row, { index, kind, incoming, outgoing, nodes }) {
+  if (!row.window_ns) return false;
+  const links = kind === "clients" || kind === "queue" ? outgoing : incoming;
+  const waiting = over(links, row.count, "link_waiting");
+  const completed = kind === "queue" ? over(links, row.count, "link_ended") : row.count("ended", index);
+  return completed === 0 && (waiting >= STALLED_FROM || (waiting > 0 && row.count("queued", index) > 0 && nodes.some(({ place }) => row.count("node_hangs", place))));
+}
+
+function instancesOf(row, { index, kind, part, nodes }, changes, stalled) {
+  return nodes.map(({ node: { id, state: initial, fields }, place }) => {
+    const { state = initial, slow = (fields.slower ?? 1) > Math.max(1, 1 / (part.speed ?? 1)) * (1 + 1e-9) } = changes.get(id) ?? {};
+    const primary = kind === "store" && state !== "down" && (row.meta ? row.count("primary", index) === place + 1 : fields.leads === true);
+    const hangs = stalled || (row.count("node_hangs", place) > 0 && row.count("queued", index) > 0);
+    return { id, state: STATES[state] ?? state, slow, primary, stalled: state === "paused" || (state === "up" && hangs) };
+  });
+}
+
+function latencyOf(row, { index, outgoing }) {
+  const [mean_ms, queue_ms] = [row.value("mean_ms", index), row.value("queue_ms", index)];
+  if (!mean_ms) return null;
+  const downstream = outgoing.map((link) => ({ component: link.target.name, ms: row.value("link_wait_ms", link.index) })).filter(({ ms }) => ms > 0).sort((a, b) => b.ms - a.ms);
+  return { mean_ms, queue_ms, work_ms: Math.max(0, mean_ms - queue_ms - total(downstream, ({ ms }) => ms)), downstream };
+}
+
+/** By Little's law, it needs its arrival rate times the duration of an invocation. */
+function functionOf(row, component, { rate, attack_rate }) {
+  const { index, part, nodes: [{ node }] } = component;
+  const duration_ms = row.value("mean_ms", index) ? Math.max(0, row.value("mean_ms", index) - row.value("queue_ms", index)) : null;
+  const busy = row.count("busy", index) ?? levelOf(row, component, "busy");
+  const environments = levelOf(row, component, "environments");
+  return {
+    limit: node.fields.limit ?? null, busy, starting: row.count("starting", index),
+    idle: row.count("idle", index) ?? (environments === null ? null : environments - busy), cold_starts: row.count("cold_starts", index),
+    cold_per_s: row.rate("cold", index), waited_per_s: row.rate("waited", index), warm_per_s: row.rate("warm", index), throttled_per_s: row.rate("refused", index),
+    cost: row.value("cost", index), cost_per_h: row.value("cost_per_h", index), duration_ms,
+    needed: duration_ms === null || rate === null ? null : Math.ceil(((rate + attack_rate) * duration_ms) / 1000 / (part.concurrency ?? 1) - 1e-6),
+  };
+}
