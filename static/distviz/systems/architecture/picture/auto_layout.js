@@ -63,7 +63,7 @@ function ranked(groups, links, sizes, direction) {
     });
   });
   members.forEach((boxes, index) => graph.setNode(`n${index}`, boundsOf(boxes)));
-  for (const [from, to] of groupLinks(groups, links)) graph.setEdge(`n${from}`, `n${to}`, {});
+  for (const [from, to] of groupLinks(groups, links).reverse()) graph.setEdge(`n${from}`, `n${to}`, {}); // dagre puts the last callee first
   if (groups.length) layout(graph);
   const boxes = members.flatMap((group, index) => {
     const { x, y, width, height } = graph.node(`n${index}`);

@@ -48,16 +48,20 @@ export function drawCard(pen, card, marks) {
   });
 }
 
-/** The badge on the top edge of a card, and the notes on its bottom edge. */
-export function drawBadges(pen, { box, badge, notes, part }) {
+/** [{pill, size, x, y, width, height}]: the badge on the top edge of a card, the mark of guessed values, and notes on its bottom edge. */
+export function badgeBoxes(pen, { box, badge, notes, part }) {
+  const place = (pill, size, x, y) => ({ pill, size, x, y: y - size * 0.85, width: Math.min(pen.pillWidth(pill, size), box.width - 16), height: size * 1.7 });
+  const placed = badge ? [place(badge, 12, box.x + 8, box.y - 6)] : [];
   const guessed = guessedText(part);
-  const used = badge ? pen.pill(badge, box.x + 12, box.y - 7, { width: box.width - 24 }) + 4 : 0;
-  const mark = { text: guessed, fill: "surface", ink: "unknown", stroke: "wireWarn" };
-  const onTop = guessed && used + pen.pillWidth(mark, 10) <= box.width - 20;
-  if (onTop) pen.pill(mark, box.x + box.width - 10 - pen.pillWidth(mark, 10), box.y - 5, { size: 10 });
-  [...notes, ...(guessed && !onTop ? [mark] : [])].slice(0, 2).forEach((note, row) => {
-    pen.pill(note, box.x + 12, box.y + box.height + 4 + 20 * row, { size: 10.5, width: box.width - 24 });
-  });
+  const mark = guessed && { text: guessed, fill: "raised", ink: "unknown", stroke: "wireWarn" };
+  const onTop = mark && (placed[0]?.width ?? 0) + pen.pillWidth(mark, 10) <= box.width - 20;
+  if (onTop) placed.push(place(mark, 10, box.x + box.width - 8 - pen.pillWidth(mark, 10), box.y - 5));
+  const below = [...notes, ...(mark && !onTop ? [mark] : [])].slice(0, 2);
+  return [...placed, ...below.map((note, row) => place(note, 10.5, box.x + 8, box.y + box.height + 4 + 20 * row))];
+}
+
+export function drawBadges(pen, card) {
+  for (const { pill, size, x, y, width, height } of badgeBoxes(pen, card)) pen.pill(pill, x, y + height / 2, { size, width });
 }
 
 export function drawTile(pen, kind, x, y, size) {

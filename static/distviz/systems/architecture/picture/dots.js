@@ -46,6 +46,9 @@ export function streamsOf(links, unit, most) {
     const radius = Math.max(clamp(link.width * 0.28, 1.9, 2.9), 1.9 * unit);
     return { route: link.route, mix: mixOf(link.reading), spacing: spacing * unit, radius, end: link.route.length - headOf(link, unit).length };
   }).filter(({ mix }) => mix.length);
+  for (const { route } of links.map(({ intruder }) => intruder).filter(Boolean)) {
+    streams.push({ route, mix: [["attack", 1]], spacing: 9.5 * unit, radius: 2.9 * unit, end: route.length });
+  }
   const thinning = Math.max(1, Math.ceil(streams.reduce((sum, { end, spacing }) => sum + end / spacing, 0) / most));
   return streams.map((stream) => ({ ...stream, spacing: stream.spacing * thinning }));
 }

@@ -3,6 +3,10 @@
 import { t } from "../../../lib/text.js";
 import { RADIUS, drawBadges, drawCard } from "./card.js";
 import { padded } from "./geometry.js";
+import { drawGoodput } from "./goodput.js";
+import { drawPanel } from "./growth.js";
+import { drawIntrusion } from "./intruders.js";
+import { drawLabel } from "./labels.js";
 import { drawLink } from "./links.js";
 import { drawSmallBadge, drawSmallCard } from "./small_card.js";
 
@@ -24,8 +28,15 @@ export function paintLinks(pen, { scene, diagram, transform }, marks) {
   });
 }
 
-export function paintCards(pen, { scene, transform, width }, marks) {
+export function paintCards(pen, { scene, transform, width, panel, readings }, marks) {
   const cards = [...scene.cards.values()].filter(({ box, panels }) => scene.shows(box) || panels.length);
+  pen.within(transform, () => {
+    for (const link of scene.links) {
+      if (link.label) drawLabel(pen, link.label);
+      if (link.sign) drawIntrusion(pen, link);
+    }
+    for (const attached of cards.flatMap(({ panels }) => panels)) drawPanel(pen, attached);
+  });
   if (scene.detailed) pen.within(transform, () => cards.forEach((card) => drawCard(pen, card, marks)));
   else for (const card of cards) drawSmallCard(pen, card, onScreen(card.box, transform));
   for (const { box } of cards.filter(({ name }) => marks.names.has(name))) {
@@ -33,4 +44,5 @@ export function paintCards(pen, { scene, transform, width }, marks) {
   }
   if (scene.detailed) pen.within(transform, () => cards.forEach((card) => drawBadges(pen, card)));
   else for (const card of cards) drawSmallBadge(pen, card, onScreen(card.box, transform), width);
+  if (readings && cards.length) drawGoodput(pen, panel, readings.goodput, [...scene.cards.values()].some(({ kind }) => kind === "attacker"));
 }

@@ -13,7 +13,7 @@ import { clusterFrame } from "../../../trace/cluster.js";
 import { readingsAt } from "../readings.js";
 import { Diagram } from "./diagram.js";
 import { dotsAt, drawDots, streamsOf } from "./dots.js";
-import { crosses, distanceTo, holds, middleOf, padded } from "./geometry.js";
+import { boundsOf, crosses, distanceTo, holds, middleOf, padded } from "./geometry.js";
 import { onScreen, paintCards, paintLinks } from "./paint.js";
 import { Pen } from "./pen.js";
 import { Scene } from "./scene.js";
@@ -98,15 +98,26 @@ export class Picture {
     if (!this.#changed("viewport", [viewport?.x, viewport?.y, viewport?.zoom]) && !moved) return false;
     if (!viewport || !this.panel) Object.assign(this, this.diagram.fit());
     if (viewport) this.transform = { ...viewport };
+    if (moved || !viewport) this.space = this.#space(); // panning and zooming do not move panels to other sides
     return true;
+  }
+
+  /** Where panels and labels may be: on the canvas or within the diagram, but not under the goodput panel. */
+  #space() {
+    const inWorld = ({ x, y, width, height }) => {
+      const [left, top] = this.#toWorld(x, y);
+      return { x: left, y: top, width: width / this.transform.zoom, height: height / this.transform.zoom };
+    };
+    const canvas = inWorld({ x: 6, y: 6, width: this.width - 12, height: this.height - 12 });
+    return { room: boundsOf([canvas, ...this.diagram.boxes.values()]), reserved: [inWorld(this.panel)] };
   }
 
   /** Rebuilds the scene if anything in it has changed, and returns whether it did. */
   #compose(pen, moved, { dots_at_most = 2800 }) {
-    const { diagram, transform, panel, readings, shown, draft, scene } = this;
+    const { diagram, transform, space, readings, shown, draft, scene } = this;
     if (this.#changed("frame", [shown?.nodes, shown?.cut, shown?.links])) this.faults = JSON.stringify([shown?.nodes.map(({ state }) => state), shown?.cut, shown?.links]);
     if (!this.#changed("scene", [readings, this.faults]) && !moved) return false;
-    scene.update(pen, { diagram, transform, panel, readings, shown, draft });
+    scene.update(pen, { diagram, transform, space, readings, shown, draft });
     this.cards = new Map([...scene.cards].map(([name, { box }]) => [name, box]));
     this.streams = streamsOf(scene.links.filter(({ route }) => scene.shows(route.bounds)), scene.unit, dots_at_most / 2);
     return true;
@@ -141,7 +152,8 @@ export class Picture {
     const dot = card?.dots.find((near) => near.instance.id && Math.abs(near.x - x) <= near.radius * 1.35 && Math.abs(near.y - y) <= 7);
     if (card) return dot ? { node: dot.instance.id } : { component: card.name };
     const slack = reach / this.transform.zoom;
-    const distance = ({ label, route, width }) => (label && holds(label.box, x, y) ? 0 : holds(padded(route.bounds, slack + width), x, y) ? distanceTo(route.points, x, y) - width / 2 : Infinity);
+    const distance = ({ label, intruder, route, width }) => ([label, intruder].some((mark) => mark && holds(mark.box, x, y)) ? 0
+      : holds(padded(route.bounds, slack + width), x, y) ? distanceTo(route.points, x, y) - width / 2 : Infinity);
     const [nearest] = links.filter((link) => distance(link) <= slack).sort((a, b) => distance(a) - distance(b));
     return nearest ? { arrow: [nearest.arrow.source, nearest.arrow.target] } : null;
   }

@@ -1,26 +1,41 @@
 // Everything that the picture shows at one instant, with its geometry: cards, what they grow by, links and labels.
 
-import { dotsOf } from "./card.js";
+import { badgeBoxes, dotsOf } from "./card.js";
 import { cardOf } from "./card_model.js";
 import { clamp, overlap, padded } from "./geometry.js";
+import { grow } from "./growth.js";
+import { placeIntruders } from "./intruders.js";
+import { placeLabels } from "./labels.js";
 import { linksOf } from "./links.js";
 import { routesOf } from "./routes.js";
 
-const DETAILED_FROM = 0.72; // the zoom below which the text of a full card is too small
+const DETAILED_FROM = 0.72; // below this zoom, the text of a full card is too small
+const ANNOTATED_FROM = 0.4; // below this zoom, there are no panels and no labels
+const SMALLEST_TEXT = 0.82; // panels and labels are not shown smaller than this
 
 export class Scene {
-  /** Sets cards: Map(name -> card), links, detailed, unit and visible: the canvas in world coordinates. */
-  update(pen, { diagram, transform, readings, shown, draft }) {
+  #routed = [];
+
+  /** Sets cards: Map(name -> card), links, detailed, and unit: how much marks are enlarged. All boxes are in world coordinates.
+   *  `space`: {room, reserved}, the box that panels and labels stay in, and boxes that they keep clear. */
+  update(pen, { diagram, transform, space, readings, shown, draft }) {
     const { x, y, zoom } = transform;
-    this.detailed = zoom >= DETAILED_FROM;
-    this.unit = clamp(0.7 / zoom, 1, 3);
-    this.visible = { x: -x / zoom, y: -y / zoom, width: diagram.width / zoom, height: diagram.height / zoom };
-    this.cards = new Map(diagram.parts.map((part) => [part.name, {
+    const detailed = zoom >= DETAILED_FROM;
+    const scale = zoom < ANNOTATED_FROM ? 0 : detailed ? 1 : SMALLEST_TEXT / zoom;
+    Object.assign(this, { detailed, unit: clamp(0.7 / zoom, 1, 3), visible: { x: -x / zoom, y: -y / zoom, width: diagram.width / zoom, height: diagram.height / zoom } });
+    const cards = diagram.parts.map((part) => ({
       ...cardOf(part, readings, shown, draft), box: { ...diagram.boxes.get(part.name) }, sections: [], panels: [], notes: [], dots: [],
-    }]));
-    this.links = linksOf(diagram.arrows, this.cards, readings, shown);
-    this.#route(diagram);
-    for (const card of this.cards.values()) if (this.detailed && this.shows(card.box)) card.dots = dotsOf(pen, card);
+    }));
+    this.cards = new Map(cards.map((card) => [card.name, card]));
+    grow(pen, cards, { ...space, routes: this.#routes(diagram), arrows: diagram.arrows, scale, detailed });
+    const routes = this.#routes(diagram);
+    this.links = linksOf(diagram.arrows, this.cards, readings, shown).map((link, index) => ({ ...link, route: routes[index] }));
+    for (const card of cards) if (detailed && this.shows(card.box)) card.dots = dotsOf(pen, card);
+    const links = this.links.filter(({ route }) => this.shows(route.bounds));
+    const badges = (card) => (detailed ? badgeBoxes(pen, card) : card.badge ? [{ ...padded(card.box, 10 / zoom, 0), y: card.box.y - 16 / zoom }] : []);
+    const taken = [...space.reserved, ...cards.flatMap((card) => [padded(card.box, 2), ...card.panels.map(({ box }) => box), ...badges(card)])];
+    taken.push(...placeIntruders(links, { room: space.room, taken, scale, unit: this.unit }));
+    if (scale) placeLabels(pen, links, { room: space.room, taken, scale, brief: !detailed });
   }
 
   /** Whether something in `box`, or attached to it, may be on the canvas. */
@@ -28,11 +43,12 @@ export class Scene {
     return overlap(padded(box, 60), this.visible);
   }
 
-  /** Routing is the slow part, and depends only on the boxes. */
-  #route({ arrows, structure, direction }) {
-    const shapes = new Map([...this.cards].map(([name, { box, panels }]) => [name, [box, ...panels.map((panel) => panel.box)]]));
+  /** Routing is the slow part and depends only on the boxes, so the routes of the plain and of the grown cards are kept. */
+  #routes({ arrows, structure, direction }) {
+    const shapes = new Map([...this.cards].map(([name, { box, panels }]) => [name, [{ ...box }, ...panels.map((panel) => panel.box)]]));
     const key = `${structure} ${direction} ${JSON.stringify([...shapes.values()])}`;
-    if (key !== this.routed?.key) this.routed = { key, routes: routesOf(arrows, shapes, direction) };
-    this.links.forEach((link, index) => Object.assign(link, { route: this.routed.routes[index] }));
+    const found = this.#routed.find((kept) => kept.key === key) ?? { key, routes: routesOf(arrows, shapes, direction) };
+    this.#routed = [found, ...this.#routed.filter((kept) => kept !== found)].slice(0, 4);
+    return found.routes;
   }
 }

@@ -1,0 +1,166 @@
+// What a card grows by to explain its trouble. Each explanation has several forms, the best first; growth.js picks one that fits.
+//
+// A form is {height, draw(pen, {width, height})} for a section of the card, and also has `width` and `style` for an attached panel.
+// An explanation is {forms, side: where its panel is best, otherwise(): a last resort that needs no room}.
+
+import { number } from "../../../lib/format.js";
+import { t } from "../../../lib/text.js";
+import { RADIUS, drawGauge } from "./card.js";
+import { queuedOf, queuedText } from "./card_model.js";
+import { drawCells, drawSwatch, inCells, perCell } from "./cells.js";
+import { durationText, emphasised, known, perSecond, rateText, shareText } from "./figures.js";
+import { SIGNS } from "./icons.js";
+
+export const LONG_QUEUE = 10;
+const RED = { fill: "failedSoft" };
+const AMBER = { fill: "unknownSoft", stroke: "wireWarn" };
+
+/** The explanations that a card needs. Sections are stacked in this order. */
+export function explanationsOf(pen, card) {
+  const { reading, kind, error, tone } = card;
+  if (error) return [errorOf(pen, card)];
+  if (kind === "attacker" || tone === "down") return [];
+  if (reading.dead_letters > 0) card.notes.push(note(t("{count} dead letters", { count: number(reading.dead_letters) }), "failed"));
+  const { demand, capacity } = card.bottleneck ?? {};
+  return [
+    reading.exhausted?.limit > 0 && exhaustedOf(card),
+    !reading.exhausted && !reading.function && (reading.blocked_on || reading.threads?.used >= 0.8 * reading.threads?.limit) && blockedOf(card),
+    !reading.exhausted && !reading.function && known(demand) && known(capacity) && demandOf(card),
+    queuedOf(card) > 0 && queueOf(card),
+  ].filter(Boolean);
+}
+
+export function note(text, ink) {
+  return { text, ink, fill: { failed: "failedSoft", unknown: "unknownSoft" }[ink] ?? "raised", stroke: { failed: "wireBad", unknown: "wireWarn" }[ink] ?? "line2" };
+}
+
+/** The tinted lower end of a card, from `y` down. */
+function drawFooter(pen, { width, height }, y, fill) {
+  pen.box({ x: 0, y, width, height: height - y }, RADIUS, { fill });
+  pen.box({ x: 0, y, width, height: RADIUS }, 0, { fill });
+}
+
+/** A caption on the left and a value on the right. */
+function drawRow(pen, { x = 12, width }, y, left, right, size = 12) {
+  const used = pen.spans(right, width - 12, y, { align: "right", width: 0.55 * width });
+  pen.spans(left, x, y, { size, width: width - x - 18 - used, least: 10 });
+}
+
+function errorOf(pen, card) {
+  const write = (lines, x, y, size, width) => (on) => lines.forEach((line, row) => on.text(line, x, y + row * (size + 3.5), { size, colour: "failed", width, least: size }));
+  const panel = (width) => {
+    const lines = pen.wrap(card.error, width - 24, { most: 8 });
+    return { width, height: 18 + 15.5 * lines.length, style: RED, draw: write(lines, 12, 21, 12, width - 24) };
+  };
+  return { forms: [panel(260), panel(164)], side: "below", otherwise: () => (card.drawBody = write(pen.wrap(card.error, 154, { size: 11, most: 4 }), 12, 59, 11, 154)) };
+}
+
+function blockedOf(card) {
+  const { threads, blocked_on } = card.reading;
+  const title = blocked_on && t("Blocked on {name}", { name: blocked_on });
+  const gauge = threads?.limit > 0 && { share: threads.used / threads.limit, caption: t("threads"), value: `${number(threads.used)}/${number(threads.limit)}`, colour: "queued", ink: "ink" };
+  const form = (withGauge, footer) => ({
+    height: (withGauge ? 22 : 0) + footer,
+    draw(pen, size) {
+      const top = withGauge ? 22 : 0;
+      if (withGauge) drawGauge(pen, gauge, 9);
+      if (!footer) return;
+      drawFooter(pen, size, top, "unknownSoft");
+      pen.text(title, 12, top + (footer > 30 ? 21 : 17), { size: 13, bold: true, colour: "unknown", width: size.width - 22, least: 10 });
+      if (footer <= 30) return;
+      pen.icon(SIGNS.waiting, 10, top + 28, 14, "unknown");
+      pen.text(t("waiting, not working"), 28, top + 39, { colour: "ink2", width: size.width - 38 });
+    },
+  });
+  if (!title) return { forms: [form(true, 0)], otherwise: () => card.notes.push(note(`${gauge.caption} ${gauge.value}`, "unknown")) };
+  const otherwise = () => (card.badge ? card.notes.push(note(title, "unknown")) : (card.badge = { text: title, fill: "unknown" }));
+  return { forms: [form(gauge, 50), ...(gauge ? [form(gauge, 26)] : []), form(false, 26)], otherwise };
+}
+
+function demandOf(card) {
+  const { demand, capacity } = card.bottleneck;
+  const most = Math.max(demand, capacity, 1e-9);
+  const rows = [[t("Demand"), demand, "failed"], [t("Capacity"), capacity, "ink"]].map(([title, rate, colour]) => [[[title, "ink2"]], [[t("{rate} req/s", { rate: rateText(rate) }), colour, true]]]);
+  const draw = (pen, size) => {
+    const bar = { x: 12, width: size.width - 24, height: 10 };
+    rows.forEach((row, index) => drawRow(pen, size, 22 + 40 * index, ...row));
+    pen.bar({ ...bar, y: 29 }, [[Math.min(demand, capacity) / most, "ink2"], [(demand - capacity) / most, "failed"]], { radius: 2, track: "wireBad" });
+    const met = (bar.width * capacity) / most;
+    pen.box({ ...bar, y: 69, width: met - 1.5 }, 2, { fill: "ink2" });
+    pen.box({ x: 12.5 + met, y: 69.5, width: bar.width - met - 1, height: 9 }, 2, { fill: "surface", stroke: "failed", dash: [3, 2] });
+  };
+  const footer = (pen, size) => {
+    drawFooter(pen, size, 0, "failedSoft");
+    rows.forEach((row, index) => drawRow(pen, size, 17 + 16 * index, ...row));
+  };
+  return {
+    forms: [{ width: 216, height: 92, style: RED, draw }, { width: 160, height: 92, style: RED, draw }, { height: 42, draw: footer }], side: "right",
+    otherwise: () => card.notes.push(note(t("demand {demand}, capacity {capacity}", { demand: rateText(demand), capacity: rateText(capacity) }), "failed")),
+  };
+}
+
+function queueOf(card) {
+  const queued = queuedOf(card);
+  const otherwise = () => card.notes.push(note(queuedText(queued), queued >= LONG_QUEUE ? "unknown" : "ink2"));
+  const forms = [[284, 164], [232, 104], [164, 104], [164, 50]].map(([width, height]) => ({ width, height, style: AMBER, draw: (pen, size) => drawQueue(pen, size, card) }));
+  return { forms: queued >= LONG_QUEUE ? forms.slice(queued < 100 ? 1 : 0) : [], side: "left", otherwise };
+}
+
+function drawQueue(pen, size, card) {
+  const { queue_limit: limit, wait_ms, rejected } = card.reading;
+  const queued = queuedOf(card);
+  const { width, height } = size;
+  const full = limit > 0 && queued >= 0.98 * limit;
+  const bound = !(limit > 0) ? [] : full ? [[width > 200 ? `${t("limit {count}", { count: number(limit) })}: ` : "", "ink2"], [t("full"), "failed", true]] : [[t("limit {count}", { count: number(limit) }), "ink2"]];
+  drawRow(pen, size, 23, [[queuedText(queued), "unknown", true]], width > 200 || full ? bound : [], width > 200 ? 17 : 15);
+  const waits = width > 200 ? (time) => t("A new request waits {time}", { time }) : (time) => t("wait {time}", { time });
+  if (known(wait_ms)) pen.spans(emphasised(waits, durationText(wait_ms), "ink", "ink2"), 12, 41, { size: 12.5, width: width - 24 });
+  if (height < 80) return;
+  const top = known(wait_ms) ? 51 : 34;
+  const grid = { columns: Math.floor((width - 24) / 64) * 10, rows: Math.floor((height - top - 24) / 6.9) };
+  const each = perCell(queued, grid.columns * grid.rows);
+  const free = limit > queued ? Math.floor((limit - queued) / each) : 0;
+  drawCells(pen, { x: 12, y: top, width: width - 24, height: height - top - 24 }, grid, [[Math.ceil(queued / each), { fill: "queued", round: true }], [free, { fill: "wireWarn", round: true }]]);
+  const key = [[each > 1 ? t("1 dot = {count} requests", { count: number(each) }) : t("1 dot = 1 request"), "ink2"]];
+  const refused = rejected > 0 ? [[`× ${t("{rate} rejected", { rate: perSecond(rejected) })}`, "failed", true]] : [];
+  const used = pen.spans(refused, width - 12, height - 9, { size: 11, align: "right", width: width - 24 });
+  if (pen.widthOf(key, 10.5) < width - 32 - used) pen.spans(key, 12, height - 9, { size: 10.5 });
+}
+
+function exhaustedOf(card) {
+  const { exhausted } = card.reading;
+  const title = { syn_backlog: t("SYN backlog"), connections: t("Connections"), threads: t("Threads"), cpu: t("CPU") }[exhausted.resource];
+  const dropping = exhausted.dropped_share > 0;
+  const form = (rows, width) => ({
+    width, style: width && { fill: "raised", stroke: "wireBad" }, height: 88 + 12 * rows + (dropping ? 60 : 0), draw: (pen, size) => drawExhausted(pen, size, title, exhausted, width ? 0 : 1, rows),
+  });
+  const held = t("{resource}: attacker holds {share}", { resource: title, share: shareText(exhausted.attacker / exhausted.limit) });
+  const slim = (pen, size) => {
+    drawRow(pen, size, 10, [[title, "ink", true]], [[shareText(Math.min(1, (exhausted.attacker + exhausted.users) / exhausted.limit)), "failed", true]]);
+    pen.bar({ x: 12, y: 16, width: size.width - 24, height: 8 }, [[exhausted.users / exhausted.limit, "ok"], [exhausted.attacker / exhausted.limit, "attack"]], { radius: 2 });
+  };
+  return { forms: [form(8), form(4), form(2), form(2, 200), { height: 34, draw: slim }], side: "below", otherwise: () => card.notes.push(note(held, "failed")) };
+}
+
+function drawExhausted(pen, size, title, { resource, limit, attacker, users, dropped_share, dropped_per_s }, rule, rows) {
+  const { width } = size;
+  const [used, digits] = [(attacker ?? 0) + (users ?? 0), resource === "cpu" ? 1 : 0];
+  const full = used >= 0.98 * limit;
+  if (rule) pen.line([[0, 0], [width, 0]], { stroke: "line" });
+  drawRow(pen, size, 20, [[title, "ink", true]], [[full ? t("full") : shareText(used / limit), full ? "failed" : "ink2", true]], 13);
+  pen.spans(emphasised((count) => t("{count} of {limit} in use", { count, limit: number(limit) }), number(used, digits), full ? "failed" : "ink", "ink2"), 12, 37, { width: width - 24 });
+  const grid = { columns: width > 180 ? 15 : 13, rows };
+  const cells = grid.columns * rows;
+  const [ours, theirs] = inCells([users ?? 0, attacker ?? 0], Math.max(limit, used) / cells);
+  drawCells(pen, { x: 12, y: 46, width: width - 24, height: 12 * rows }, grid, [[ours, { fill: "ok" }], [theirs, { fill: "attack" }], [cells, { fill: "line" }]]);
+  [[t("attacker"), attacker, "attack"], [t("real users"), users, "ok"]].forEach(([holder, count, fill], row) => {
+    drawSwatch(pen, 12, 62 + 12 * rows + 17 * row, { fill });
+    drawRow(pen, { x: 28, width }, 62 + 12 * rows + 17 * row, [[holder, "ink2"]], [[number(count, digits), "ink", true]]);
+  });
+  if (!(dropped_share > 0)) return;
+  const top = 88 + 12 * rows;
+  drawFooter(pen, size, top, "failedSoft");
+  pen.text(t("{share} dropped", { share: shareText(dropped_share) }), 12, top + 19, { size: 13, bold: true, colour: "failed", width: width - 24 });
+  pen.wrap(t("{rate} req/s of real users do not get in.", { rate: rateText(dropped_per_s) }), width - 22)
+    .forEach((line, row) => pen.text(line, 12, top + 36 + 14 * row, { colour: "ink2", width: width - 22 }));
+}
