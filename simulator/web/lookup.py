@@ -52,6 +52,16 @@ def experiment(key, who) -> Experiment:
     return found(Experiment.objects.select_related("scenario"), who, pk=key)
 
 
+def question(key, who) -> Experiment:
+    """The experiment with this uuid, if it answers a question."""
+    return found(Experiment.objects.select_related("scenario").filter(plan__kind="question"), who, pk=key)
+
+
+def grid_or_sizing(key, who) -> Experiment:
+    """The experiment with this uuid, if it has configurations to export or to edit."""
+    return found(Experiment.objects.select_related("scenario").exclude(plan__kind="question"), who, pk=key)
+
+
 def recording(key: str, who) -> Recording:
     """One's own Recording with this key before anybody else's."""
     rows = found_all(Recording.objects.defer("arrays").filter(key=key), who)

@@ -19,6 +19,7 @@ const PAGES = {
   hunt: () => import("./hunt/hunt.js"),
   judge: () => import("./history/judge.js"),
   pictures: () => import("./sharing/pictures.js"), // no page: the stage asks for it
+  question: () => import("./experiment/question.js"),
   recording: () => import("./recordings/recording.js"),
   recordings: () => import("./recordings/recordings.js"),
   runs: () => import("./results/run_list.js"),

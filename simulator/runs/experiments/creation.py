@@ -14,7 +14,7 @@ from simulator.runs.scheduling import task_queue
 from simulator.runs.access import Who, needs_change, needs_create
 from simulator.runs.scheduling.admission import needs_to_fit
 from simulator.runs.announce import announce
-from simulator.runs.experiments import stages
+from simulator.runs.experiments import questions, stages
 from simulator.runs.experiments.kinds import kind_of
 from simulator.runs.deduplication.idempotency import Attempt
 from simulator.runs.jobs import web_jobs
@@ -29,6 +29,7 @@ from simulator.scenarios.document import ScenarioDocument, bare, parse, with_con
 from simulator.scenarios.experiments import plan as experiments
 from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options
 from simulator.scenarios.experiments.server_groups import main_group
+from simulator.scenarios.questions import plan as question_plan
 from simulator.scenarios.replayed import resampled
 
 WHOLE = ("config", "duration_s", "objective")
@@ -39,6 +40,9 @@ LEAST_HIGH = 16
 
 EVENTS_A_REQUEST = 20
 """A request that is expected may become so many events, retries and all, before the Experiment is stopped."""
+
+QUESTION_REQUESTS = 25_000_000
+"""A question chooses its own runs, so its size is not known in advance. It is stopped like an experiment of this many requests."""
 
 TOO_MUCH = {
     "traffic": N_("The experiment needs about {count:,} requests, but your limit is {most:,}. Use fewer seeds or values, or lower "
@@ -66,6 +70,19 @@ def create_experiment(document: dict, who: Who, wanted: dict, scenario: Scenario
         if attempt and (made := attempt.earlier(Experiment.objects)):
             return made
         raise
+
+
+def create_question(document: dict, who: Who, key: str, component: str = "", mitigation: str = "",
+                    scenario: Scenario | None = None) -> Experiment:
+    """A new experiment that answers a question about an architecture (scenarios/questions/plan.py), queued."""
+    needs_create(who)
+    whole = parse(document)
+    question = question_plan.checked(whole, key, component, mitigation)
+    check_loadable(whole.document())
+    _check_duration(whole, who)
+    _inputs_that_fit(who, whole)
+    requests = min(QUESTION_REQUESTS, who.budget.experiment_requests)
+    return _made(whole, questions.experiment_plan(question, whole.seed), requests, who, scenario=scenario)
 
 
 def _planned(whole: ScenarioDocument, wanted: dict, who: Who) -> tuple[dict, float]:
@@ -151,8 +168,7 @@ def _usual_sizing(document: ScenarioDocument, found: list[dict]) -> dict | None:
 def _check_size(document: ScenarioDocument, plan: dict, who: Who) -> float:
     """How many requests are to be expected; Mistake (413) where that or something else is more than `who` may ask for."""
     budget = who.budget
-    if document.duration_ns > budget.simulated_s * S:
-        raise Mistake("duration_s", Phrase(N_("duration_s exceeds your limit of {most:,}."), most=budget.simulated_s), status=413)
+    _check_duration(document, who)
     probes = experiments.probes_at_most(plan["sizing"]) if plan["kind"] == "sizing" else 1
     count = len(list(experiments.cells(plan["axes"]))) * probes * experiments.replications_a_cell(plan)
     if count > budget.experiment_replications:
@@ -162,6 +178,12 @@ def _check_size(document: ScenarioDocument, plan: dict, who: Who) -> float:
     if requests > budget.experiment_requests:
         raise Mistake("seeds", Phrase(TOO_MUCH[document.facts.kernel], count=round(requests), most=budget.experiment_requests), status=413)
     return requests
+
+
+def _check_duration(document: ScenarioDocument, who: Who) -> None:
+    most = who.budget.simulated_s
+    if document.duration_ns > most * S:
+        raise Mistake("duration_s", Phrase(N_("duration_s exceeds your limit of {most:,}."), most=most), status=413)
 
 
 def _inputs_that_fit(who: Who, cell: ScenarioDocument) -> dict:

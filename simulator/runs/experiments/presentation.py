@@ -14,6 +14,7 @@ from simulator.runs.advice.changes import experiment_changes
 from simulator.runs.advice.warnings import grid_warnings
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.experiments.kinds import ExperimentKind, kind_of
+from simulator.runs.experiments.questions import is_question
 from simulator.runs.experiments.stages import phase, probes
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
@@ -28,6 +29,7 @@ from simulator.scenarios.experiments.cell import estimate
 from simulator.scenarios.experiments.plan import cell_document, load_axis, needs_pilot
 from simulator.scenarios.experiments.prediction_interval import widened, widening
 from simulator.scenarios.experiments.server_groups import pool_size
+from simulator.scenarios.questions.plan import title as question_title
 
 PARTLY = 100
 """An Experiment of more Cells is summed up only once it is over: to do so takes a moment."""
@@ -53,6 +55,7 @@ def experiment_entry(row: Experiment, who: Who) -> dict:
         "unattended": unattended(row),
         "engine_version": row.engine_version, "events": row.events, "requests": row.requests, "seconds": _seconds(row), "stamp": row.stamp,
         "error": told(row.error) or None, "visibility": row.visibility, "mine": can_change(who, row), "created": row.created.isoformat(),
+        **({"heading": said(question_title(plan["question"]))} if is_question(row) else {}),
     }, row, who)
 
 
@@ -64,6 +67,8 @@ def _compiled(row: Experiment) -> float | None:
 
 def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     """An Experiment whole; of its Cells those that changed after the stamp `since`."""
+    if is_question(row):  # question_results.py has its answer
+        return experiment_entry(row, who) | {"cells": [], "answer": None, "assumptions": [], "recording": None, "warnings": [], "changes": []}
     document = parse(row.document)
     kind = kind_of(document)
     cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")

@@ -1,11 +1,13 @@
 """The stages of an Experiment in the database: which slots one has, and what comes after it.
 
-A grid has two: the pilots, where there are any, and all replications. A sizing has as many as bisection needs steps.
+A grid has two: the pilots, where there are any, and all replications. A sizing has as many as bisection needs steps. A question
+has one, or two if it is a recovery map.
 """
 
 from django.utils import timezone
 
 from simulator.engine.clock import ns_from_s
+from simulator.runs.experiments import questions
 from simulator.runs.models import Experiment, ExperimentCell, State
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments.plan import cells, needs_pilot, slot as replication, warm_ups
@@ -18,6 +20,9 @@ PILOTS, REPLICATIONS = range(2)
 
 def begin(experiment: Experiment) -> None:
     """Make the first stage of a new Experiment, whose row is stored."""
+    if questions.is_question(experiment):
+        _next_tasks(experiment)
+        return
     if experiment.plan["kind"] == "sizing":
         _next_probes(experiment)
         return
@@ -61,7 +66,10 @@ def phase(experiment: Experiment) -> str | None:
 def advance(experiment: Experiment) -> bool:
     """A stage is complete: open the next one, or end it; whether there is a next one. The row is changed, not stored."""
     document = parse(experiment.document)
-    if experiment.plan["kind"] == "sizing":
+    if questions.is_question(experiment):
+        if _next_tasks(experiment):
+            return True
+    elif experiment.plan["kind"] == "sizing":
         _settle_probes(experiment, document)
         if _next_probes(experiment):
             return True
@@ -117,6 +125,16 @@ def _next_probes(experiment: Experiment) -> bool:
     experiment.total += len(experiment.slots)
     _open(experiment, experiment.stage + 1, len(experiment.slots))
     return True
+
+
+def _next_tasks(experiment: Experiment) -> bool:
+    """Open the next stage of a question, if it has one."""
+    numbers = questions.add_tasks(experiment)
+    if numbers:
+        experiment.slots = [[number, 0] for number in numbers]
+        experiment.total += len(numbers)
+        _open(experiment, experiment.stage + 1, len(numbers))
+    return bool(numbers)
 
 
 def _open(experiment: Experiment, stage: int, slots: int) -> None:

@@ -17,11 +17,11 @@ from django.utils import timezone
 
 from simulator.engine.compiled import NotCompiled
 from simulator.engine.words import N_
-from simulator.judges.tail import Tail, together, unpacked
+from simulator.judges.tail import NOTHING, Tail, together, unpacked
 from simulator.runs import Phrase
 from simulator.runs.scheduling import compiler, leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
-from simulator.runs.experiments import stages
+from simulator.runs.experiments import questions, stages
 from simulator.runs.experiments.kinds import kind_of
 from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbeat, Limit, chunk_size, lease, take_step, still_active
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
@@ -117,9 +117,12 @@ def play(experiment: Experiment, chunk: ExperimentChunk, beat) -> Played:
     slots = [stages.slot(experiment, chunk.number + place) for place in range(chunk.count)]
     rows = {row.number: row for row in experiment.cells.filter(number__in={number for number, _seed in slots}).defer("records", "tail", "facts")}
     played = Played()
-    made = played.documents = _documents_of(experiment, rows)
+    made = played.documents = {} if questions.is_question(experiment) else _documents_of(experiment, rows)
     for number, seed in slots:
-        _play_slot(experiment, made[number], rows[number], seed, played, beat)
+        if questions.is_question(experiment):
+            played.take(number, questions.perform(experiment, rows[number], beat), Tail(NOTHING))
+        else:
+            _play_slot(experiment, made[number], rows[number], seed, played, beat)
         played.count += 1
         if time.thread_time() > work_until or time.monotonic() > until:
             break
@@ -194,8 +197,8 @@ def _add_to_cells(experiment: Experiment, played: Played, seeds: int) -> None:
             tail = together([unpacked(bytes(row.tail)), *played.tails[row.number]])
             row.records = cells.added(row.records, played.records[row.number])
             row.tail = tail.pack(compress=len(row.records) == seeds)
-            document = played.documents[row.number]
-            row.facts = kind_of(document).summarise(row, document, tail)
+            if document := played.documents.get(row.number):  # the tasks of a question have none
+                row.facts = kind_of(document).summarise(row, document, tail)
     stages.store(rows, ["stamp", "pilot_ns", *(["records", "tail", "facts"] if played.records else [])])
 
 

@@ -4,7 +4,7 @@ from django.urls import path, re_path
 
 from simulator.web.api import docs, scenarios, systems
 from simulator.web.challenges import api as challenges
-from simulator.web.experiments import api as experiments, exports_api as experiment_exports
+from simulator.web.experiments import api as experiments, exports_api as experiment_exports, questions_api as questions
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
 from simulator.web.recordings import api as recordings, proxy_api
@@ -66,6 +66,12 @@ urlpatterns = [
     path("experiments/<uuid:id>/replications.parquet", experiment_exports.ReplicationsParquet.as_view()),
     path("experiments/<uuid:id>/report.html", experiment_exports.Report.as_view()),
     path("experiments/<uuid:id>/notebook.py", experiment_exports.Notebook.as_view()),
+    path("questions/", questions.Questions.as_view()),
+    path("questions/<uuid:id>/", questions.OneQuestion.as_view()),
+    path("questions/<uuid:id>/run/", questions.OpenRun.as_view()),
+    path("questions/<uuid:id>/compare/", questions.Compare.as_view()),
+    path("questions/<uuid:id>/apply/", questions.Apply.as_view()),
+    path("questions/<uuid:id>/results.csv", questions.ResultsCSV.as_view()),
     path("judge/", histories.Judge.as_view(), name="api-judge"),
     path("challenges/", challenges.Challenges.as_view()),
     path("challenges/<slug:key>/", challenges.OneChallenge.as_view()),

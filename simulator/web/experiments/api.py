@@ -107,7 +107,7 @@ class RunCell(Api):
 
 def cell_of(id, number: int, who) -> ExperimentCell:
     """The Cell `number` of the Experiment with this uuid."""
-    row = lookup.experiment(id, who).cells.filter(number=min(number, 2**31 - 1)).select_related("experiment__scenario").first()
+    row = lookup.grid_or_sizing(id, who).cells.filter(number=min(number, 2**31 - 1)).select_related("experiment__scenario").first()
     if row is None:
         raise Http404("no such cell")
     return row

@@ -34,7 +34,7 @@ class Table(Api):
 
     def experiment(self, id):
         """The Experiment."""
-        return lookup.experiment(id, self.who)
+        return lookup.grid_or_sizing(id, self.who)
 
     def rows(self, row, who) -> Iterator[dict]:
         """The rows of the table, as `who` may read them."""

@@ -15,6 +15,9 @@ experiment.html         GET /experiments/<uuid>/         what came out, so far
     experiment  EXPERIMENT (presentation.py)
     facts       FACTS (page_data.py): the same as rows and sentences, for the first paint and where there is no script
     page_data   {..., "experiment": EXPERIMENT}
+
+question.html           GET /experiments/<uuid>/         the same address, for a question about an architecture
+    question    as /api/questions/<uuid>/ returns it; also in page_data
 """
 
 from django.core.paginator import Paginator
@@ -22,12 +25,14 @@ from django.http import HttpRequest
 from django.shortcuts import render
 
 from simulator.runs import access, service
+from simulator.runs.experiments.questions import is_question
 from simulator.runs.models import Experiment, Recording, Run
 from simulator.runs.gallery.search import matching
 from simulator.web import lookup, shown
 from simulator.web.catalogue import choices
 from simulator.web.experiments import presentation as experiment_presentation
 from simulator.web.experiments.page_data import facts_of
+from simulator.web.experiments.questions_api import shown_question
 from simulator.web.page import page
 from simulator.web.pages import data_of
 from simulator.web.who import remembered
@@ -67,7 +72,7 @@ def new(request: HttpRequest):
 def _subject(request: HttpRequest, who) -> tuple[dict | None, dict | None, dict | None]:
     """(CARD or null, the document that is varied or null, ENTRY of the experiment that is made again or null)."""
     if request.GET.get("experiment"):
-        row = lookup.experiment(request.GET["experiment"], who)
+        row = lookup.grid_or_sizing(request.GET["experiment"], who)
         return _card(row, who), service.redacted_document(row, who), experiment_presentation.entry(row, who)
     if request.GET.get("run"):
         run = lookup.run(request.GET["run"], who)
@@ -92,6 +97,9 @@ def experiment(request: HttpRequest, id):
     """One experiment as it stands."""
     who = remembered(request)
     row = lookup.experiment(id, who)
+    if is_question(row):
+        question = shown_question(row, who)
+        return render(request, "question.html", {"question": question, "page_data": data_of(request, question=question)})
     facts = experiment_presentation.experiment(row, who)
     card = shown.scenario_card(row, who)
     return render(request, "experiment.html", {

@@ -1,0 +1,152 @@
+"""A question's answer as JSON and as a table, and the runs behind it."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from math import ceil
+from typing import cast
+
+from pydantic import JsonValue
+
+from simulator.engine.words import N_
+from simulator.runs import Mistake
+from simulator.runs.access import Who
+from simulator.runs.experiments.presentation import experiment_entry
+from simulator.runs.experiments.questions import map_phrases, results, setup_of
+from simulator.runs.models import Comparison, Experiment, Run
+from simulator.runs.privacy.redaction import redact
+from simulator.runs.runs.creation import create_comparison, create_run
+from simulator.runs.told import said
+from simulator.scenarios.document import ScenarioDocument, bare, parse
+from simulator.scenarios.questions import guesses, mitigations, plan, recovery_verdict
+from simulator.scenarios.questions.answers import Answer, Result
+from simulator.scenarios.questions.plan import Task
+from simulator.scenarios.questions.recovery import Cell
+from simulator.scenarios.questions.recovery_setup import TYPICAL_LENGTH, Setup, cell_trial
+from simulator.scenarios.questions.recovery_verdict import Rows
+from simulator.scenarios.questions.trials import Trial, trial_document
+from simulator.systems.architecture.config import Config
+
+ENTRY_FIELDS = ("id", "state", "title", "done", "total", "compiled", "unattended", "events", "seconds", "error", "visibility", "mine")
+SETUP_FIELDS = ("component", "disturbance", "slowdown", "mitigation", "load", "unit", "capacity", "loads", "lengths_s", "time_unit_s",
+                "horizon_s", "seeds")
+NOT_YET = N_("This part of the answer has not been computed.")
+
+Results = Mapping[Task, object]
+
+
+def question_json(row: Experiment, who: Who) -> dict[str, object]:
+    """A question with its `answer`, or with its `map`, as far as that is known."""
+    entry, document, found = experiment_entry(row, who), parse(row.document), results(row)
+    question, setup = row.plan["question"], cast(Setup | None, found.get(Task()))
+    is_map = question["key"] == plan.RECOVERY
+    content = {"question": question["key"], "component": question["component"] or None, "heading": plan.title(question),
+               "answer": None if is_map else _answer(row, document, found),
+               "map": _map(row, document, setup, found) if is_map and setup else None}
+    return {name: entry[name] for name in ENTRY_FIELDS} | redact(map_phrases(content, said), row, who)
+
+
+def _answer(row: Experiment, document: ScenarioDocument, found: Results) -> dict[str, object] | None:
+    answers = {task.variant: cast(Answer, answer) for task, answer in found.items()}
+    if guesses.AS_DRAWN not in answers:
+        return None
+    answer = answers[guesses.AS_DRAWN]
+    cases = [{name: value for name, value in case.items() if name != "trial"} for case in answer["cases"]]
+    return {**answer, "cases": cases, "guesses": _guesses(row, document, {variant: other["result"] for variant, other in answers.items()})}
+
+
+def _guesses(row: Experiment, document: ScenarioDocument, known: Mapping[int, Result]) -> str | None:
+    """The range of the answer. Until all variants are known it only names the guesses, so that the answer never appears without them."""
+    question = row.plan["question"]
+    guessed = plan.guesses_of(document, question)
+    if not guessed:
+        return None
+    is_complete = len(known) > len(plan.variants(document, question))
+    return guesses.range_sentence(guessed, known if is_complete else None)
+
+
+def _rows(setup: Setup, found: Results, is_mitigated: bool) -> Rows:
+    return [cast(list[Cell] | None, found.get(Task(row=row, is_mitigated=is_mitigated))) for row in range(len(setup["loads"]))]
+
+
+def _map(row: Experiment, document: ScenarioDocument, setup: Setup, found: Results) -> dict[str, object]:
+    config, drawn, mitigated = cast(Config, document.options), _rows(setup, found, False), _rows(setup, found, True)
+    own = {task.variant: recovery_verdict.row_result(setup, cast(list[Cell], cells)) for task, cells in found.items()
+           if task.row == setup["loads"].index(setup["load"]) and not task.is_mitigated}
+    titles = recovery_verdict.titles(config, setup)
+    return {name: value for name, value in setup.items() if name in SETUP_FIELDS} | {
+        "typical_length_s": TYPICAL_LENGTH * setup["time_unit_s"],
+        "components": [part.name for part in config.parts if part.kind != "clients"],
+        "mitigations": list(mitigations.MITIGATIONS if mitigations.unbudgeted(config) else [mitigations.LOAD_SHEDDING]),
+        "drawn": {"title": titles[0], "rows": drawn}, "mitigated": {"title": titles[1], "rows": mitigated},
+        "verdict": recovery_verdict.verdict(config, setup, drawn, mitigated), "guesses": _guesses(row, document, own),
+        "definitions": [{"term": term, "text": text} for term, text in recovery_verdict.definitions(setup)]}
+
+
+def question_rows(row: Experiment) -> list[dict[str, object]]:
+    """A table with a row for each finished cell of a recovery map, or for each case of another answer."""
+    found, setup = results(row), setup_of(row)
+    if setup is None:
+        cases = cast(Answer, found[Task()])["cases"] if Task() in found else []
+        return [map_phrases({name: value for name, value in case.items() if name != "trial"}, said) for case in cases]
+    load = "load_per_s" if setup["unit"] == "requests" else "users"
+    return [{"diagram": setup["mitigation"] if is_mitigated else "as_drawn", "component": setup["component"], load: level,
+             "disturbance_s": length_s, "state": cell["state"], "recovery_s": cell["recovery_s"], "seed": cell["seed"],
+             "seeds": setup["seeds"], "never_seeds": cell["never_seeds"]}
+            for is_mitigated in (False, True) for level, cells in zip(setup["loads"], _rows(setup, found, is_mitigated), strict=True)
+            for length_s, cell in zip(setup["lengths_s"], cells or (), strict=False)]
+
+
+def _main_answer(row: Experiment) -> Answer:
+    answer = results(row).get(Task())
+    if answer is None or row.plan["question"]["key"] == plan.RECOVERY:
+        raise Mistake("case", NOT_YET, status=409)
+    return cast(Answer, answer)
+
+
+def run_case(row: Experiment, who: Who, number: int) -> Run:
+    """A run of a row of an answer's table."""
+    cases = _main_answer(row)["cases"]
+    if number >= len(cases):
+        raise Mistake("case", N_("case must be the index of one of the answer's cases."))
+    return create_run(trial_document(row.document, cases[number]["trial"]), who)
+
+
+def _cell_trial(row: Experiment, load: float, length_s: float, is_mitigated: bool) -> Trial:
+    """The trial of a cell, with the seed that the cell shows and for as long as it was observed."""
+    setup = setup_of(row)
+    if setup and (load not in setup["loads"] or length_s not in setup["lengths_s"]):
+        raise Mistake("load", N_("load and length_s must be values on the axes of the map."))
+    cells = setup and _rows(setup, results(row), is_mitigated)[setup["loads"].index(load)]
+    if not setup or not cells:
+        raise Mistake("load", NOT_YET, status=409)
+    cell = cells[setup["lengths_s"].index(length_s)]
+    length_s = 0 if cell["state"] == "unstable" else length_s
+    trial = cell_trial(plan.healthy(parse(row.document)), setup, load, length_s, is_mitigated)
+    return replace(trial, seed=cell["seed"], duration_s=ceil(setup["start_s"] + length_s + cell["observed_s"]))
+
+
+def run_map_cell(row: Experiment, who: Who, load: float, length_s: float, is_mitigated: bool) -> Run:
+    """A run of a cell of a recovery map."""
+    return create_run(trial_document(row.document, _cell_trial(row, load, length_s, is_mitigated).overrides()), who)
+
+
+def compare_map_cell(row: Experiment, who: Who, load: float, length_s: float) -> Comparison:
+    """Both variants of a cell of a recovery map side by side, with the seed of the first."""
+    drawn, mitigated = (_cell_trial(row, load, length_s, is_mitigated) for is_mitigated in (False, True))
+    titles = recovery_verdict.titles(drawn.config, cast(Setup, setup_of(row)))
+    lanes = [{"title": said(title), "config": config}
+             for title, config in zip(titles, ({}, mitigated.config.model_dump(mode="json", include={"parts", "links"})), strict=True)]
+    longer = replace(drawn, duration_s=max(drawn.duration_s or 0, mitigated.duration_s or 0))
+    return create_comparison(trial_document(row.document, longer.overrides()), lanes, who)
+
+
+def run_changed(row: Experiment, who: Who) -> Run:
+    """A run of the user's own scenario with the recommended change or the mitigation."""
+    config: Mapping[str, JsonValue]
+    if setup := setup_of(row):
+        config = mitigations.mitigated(cast(Config, parse(row.document).options), setup["mitigation"], setup["limits"]).model_dump(mode="json")
+    elif change := _main_answer(row)["change"]:
+        config = change["config"]
+    else:
+        raise Mistake("question", N_("The answer recommends no change."), status=409)
+    return create_run(bare(row.document) | {"config": config}, who)

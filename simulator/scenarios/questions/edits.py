@@ -1,0 +1,87 @@
+"""Changed copies of a diagram. They are validated when a trial is run."""
+
+import re
+from collections.abc import Iterable
+
+from pydantic import JsonValue
+
+from simulator.engine.action import Action
+from simulator.parts.load.options import Arrivals
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.diagram import Drawn
+
+MAX_RATE, MAX_CLOSED_USERS = 10_000_000, 100_000
+TIMES = ("mean_ms", "minimum_ms", "maximum_ms")
+
+
+def component(config: Config, name: str) -> Drawn:
+    """The component with this name."""
+    return next(part for part in config.parts if part.name == name)
+
+
+def edited(config: Config, name: str, **options: object) -> Config:
+    """`config` with other options for one component."""
+    return config.model_copy(update={"parts": [part.model_copy(update=options) if part.name == name else part for part in config.parts]})
+
+
+def instances(part: Drawn) -> list[str]:
+    """The ids of the instances that a component starts with."""
+    return [f"{part.name}-{number}" for number in range(getattr(part, "instances", 1))]
+
+
+def fewest_instances(name: str, actions: Iterable[Action]) -> int:
+    """The number of instances that a component needs so that all targets of `actions` exist."""
+    ids = [node for action in actions for node in re.split(r"->|[|,]", f"{action.target},{action.params.get('groups', '')}")]
+    return 1 + max((int(node.rpartition("-")[2]) for node in ids if node.rpartition("-")[0] == name), default=0)
+
+
+def with_load(config: Config, factor: float, hostile: bool = False) -> Config:
+    """`config` with `factor` times the load from its legitimate clients, or from its hostile ones."""
+    for clients in config.clients:
+        if clients.hostile == hostile:
+            config = edited(config, clients.name, arrivals=scaled(clients.arrivals, factor))
+    return config
+
+
+def scaled(arrivals: Arrivals, factor: float) -> Arrivals:
+    """`factor` times as many requests, or users of a closed loop, within the limits of the options."""
+    def rate(per_s: float) -> float:
+        return min(MAX_RATE, max(0.001, float(f"{per_s * factor:.9g}")))
+
+    if arrivals.law == "closed":
+        return arrivals.model_copy(update={"clients": min(MAX_CLOSED_USERS, max(1, round(arrivals.clients * factor)))})
+    if arrivals.law == "recorded":
+        return arrivals.model_copy(update={"growth": min(100.0, max(0.01, arrivals.growth * factor))})
+    if arrivals.law == "curve":
+        return arrivals.model_copy(update={"points": [type(point)((point[0], point[1] and rate(point[1]))) for point in arrivals.points]})
+    if arrivals.law == "bursty":
+        return arrivals.model_copy(update={"low_rate_per_s": rate(arrivals.low_rate_per_s), "high_rate_per_s": rate(arrivals.high_rate_per_s)})
+    return arrivals.model_copy(update={"rate_per_s": rate(arrivals.rate_per_s)})
+
+
+def slowed(config: Config, faults: list[Action], name: str, factor: float) -> tuple[Config, list[Action]]:
+    """(config, faults) in which a component's work and its pauses take `factor` times as long."""
+    part = component(config, name)
+    part = type(part).model_validate(_longer_pauses(part.model_dump(mode="json"), factor))
+    config = config.model_copy(update={"parts": [part if other.name == name else other for other in config.parts]})
+    if part.kind == "service":
+        return edited(config, name, speed=min(1000.0, max(0.001, part.speed / factor))), faults
+    ids = instances(part)
+    earlier = {fault.target: fault.params["factor"] for fault in faults if fault.kind == "slower"}
+    others = [fault for fault in faults if fault.kind != "slower" or fault.target not in ids]
+    return config, [*(Action(0, "slower", node, {"factor": min(1000.0, max(0.01, factor * earlier.get(node, 1.0)))}) for node in ids), *others]
+
+
+def _longer_pauses(value: JsonValue, factor: float) -> JsonValue:
+    if isinstance(value, list):
+        return [_longer_pauses(item, factor) for item in value]
+    if not isinstance(value, dict):
+        return value
+    if value.get("do") == "pause" and isinstance(time := value["time"], dict):
+        return value | {"time": {key: ms * factor if key in TIMES and isinstance(ms, int | float) else ms for key, ms in time.items()}}
+    return {key: _longer_pauses(item, factor) for key, item in value.items()}
+
+
+def autoscales(config: Config) -> bool:
+    """Whether the number of instances of a service follows its load."""
+    return any(getattr(part, "autoscaling", None) for part in config.parts)

@@ -1,0 +1,110 @@
+"""The questions, and the independent tasks that answer each of them."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import NamedTuple, TypedDict, cast
+
+from simulator.engine.words import N_
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.questions import guesses, mitigations, what_if
+from simulator.scenarios.questions.answers import Answer
+from simulator.scenarios.questions.capacity import capacity
+from simulator.scenarios.questions.recovery import Cell, recovery_row
+from simulator.scenarios.questions.recovery_setup import Setup, set_up
+from simulator.scenarios.questions.sizing import size, sized_option
+from simulator.scenarios.questions.trials import Lab, Trial, situation
+from simulator.systems.architecture.config import Config
+
+RECOVERY = "recovery"
+TITLES = {"slower": N_("What if {name} is 2× slower?"), "down": N_("What if {name} is down?"), "size": N_("What size does {name} need?"),
+          "warm": N_("What if {name} is kept warm?"), "capacity": N_("How much load can it take?"), RECOVERY: N_("Will it recover?")}
+ANSWERS: dict[str, Callable[[Lab, Trial, str], Answer]] = {
+    "slower": what_if.slower, "down": what_if.down, "warm": what_if.warm, "size": size, "capacity": capacity}
+
+
+class Question(TypedDict):
+    """`component` and `mitigation` are empty if they do not apply or are to be chosen automatically."""
+
+    key: str
+    component: str
+    mitigation: str
+
+
+class Task(NamedTuple):
+    """variant: of the guesses. row: the index of a load of a recovery map, or -1 for its setup and for other questions."""
+
+    variant: int = guesses.AS_DRAWN
+    row: int = -1
+    is_mitigated: bool = False
+
+
+def checked(document: ScenarioDocument, key: str, component: str = "", mitigation: str = "") -> Question:
+    """Raises Mistake if the question does not apply to the scenario."""
+    config = document.options
+    if not isinstance(config, Config):
+        raise Mistake("document", N_("Questions apply only to scenarios whose system is architecture."))
+    if all(clients.hostile for clients in config.clients):
+        raise Mistake("document", N_("The diagram needs clients that are not malicious."))
+    kind = next((part.kind for part in config.parts if part.name == component), None)
+    if key == "capacity" and component:
+        raise Mistake("component", N_("component must be omitted: this question is about the whole system."))
+    if (component or key not in ("capacity", RECOVERY)) and kind in (None, "clients"):
+        raise Mistake("component", N_("component must be the name of a component other than clients."))
+    if key == "warm" and kind != "function":
+        raise Mistake("component", N_("component must be a function: nothing else has cold starts."))
+    if mitigation and key != RECOVERY:
+        raise Mistake("mitigation", N_("mitigation must be omitted: only a recovery map has one."))
+    if mitigation == mitigations.RETRY_BUDGET and not mitigations.unbudgeted(config):
+        raise Mistake("mitigation", N_("No link retries without a retry budget, so adding one would change nothing."))
+    return Question(key=key, component=component, mitigation=mitigation)
+
+
+def title(question: Question) -> Phrase:
+    """The question in words."""
+    return Phrase(TITLES[question["key"]], name=question["component"])
+
+
+def guesses_of(document: ScenarioDocument, question: Question) -> list[guesses.Guess]:
+    """The guesses on which the answer may depend. The value that a question asks for is not one of them."""
+    config, name = cast(Config, document.options), question["component"]
+    if question["key"] == "size":
+        return guesses.guessed(config, name, tuple(sized_option(part) for part in config.parts if part.name == name))
+    return guesses.guessed(config, name, ("arrivals",) if question["key"] == "capacity" else ())
+
+
+def variants(document: ScenarioDocument, question: Question) -> list[int]:
+    """The variants that differ from the diagram. A single core, for example, cannot be halved."""
+    trial, found = situation(document), guesses_of(document, question)
+    return [variant for variant in (guesses.WORSE, guesses.BETTER) if guesses.varied(trial, found, variant) != trial]
+
+
+def first_tasks(document: ScenarioDocument, question: Question) -> list[Task]:
+    """The answer and its variants, or the setup of a recovery map."""
+    return [Task(), *(() if question["key"] == RECOVERY else map(Task, variants(document, question)))]
+
+
+def map_tasks(document: ScenarioDocument, question: Question, setup: Setup) -> list[Task]:
+    """The rows of a recovery map, starting with those that decide the verdict."""
+    own = setup["loads"].index(setup["load"])
+    rows = [Task(row=row, is_mitigated=is_mitigated) for row in sorted(range(len(setup["loads"])), key=lambda row: abs(row - own))
+            for is_mitigated in (False, True)]
+    return [*rows[:2], *(Task(variant, own) for variant in variants(document, question)), *rows[2:]]
+
+
+def healthy(document: ScenarioDocument) -> Trial:
+    """The situation without its faults, from which a recovery map starts."""
+    return replace(situation(document), actions=[])
+
+
+def perform(lab: Lab, question: Question, task: Task, setup: Setup | None = None) -> Answer | Setup | list[Cell]:
+    """The result of a task. The rows of a recovery map need its `setup`."""
+    document, found = lab.document, guesses_of(lab.document, question)
+    if question["key"] != RECOVERY:
+        trial = situation(document)
+        trial = replace(trial, slo=trial.slo or lab.default_slo(trial))
+        return ANSWERS[question["key"]](lab, guesses.varied(trial, found, task.variant), question["component"])
+    if setup is None:
+        return set_up(lab, healthy(document), question["component"], question["mitigation"])
+    trial = guesses.varied(healthy(document), found, task.variant)
+    return recovery_row(lab, trial, setup, setup["loads"][task.row], task.is_mitigated)

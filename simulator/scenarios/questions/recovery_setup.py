@@ -1,0 +1,151 @@
+"""Chooses the disturbance, the axes and the horizon of a recovery map, and builds the trial of each cell."""
+
+from dataclasses import replace
+from math import ceil
+from typing import TypedDict
+
+from simulator.engine.action import Action
+from simulator.engine.clock import S
+from simulator.engine.words import N_
+from simulator.parts.load.options import Poisson
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.questions import edits, mitigations
+from simulator.scenarios.questions.answers import Tested, tested
+from simulator.scenarios.questions.capacity import find_capacity
+from simulator.scenarios.questions.trials import AUTOSCALING_WARM_UP_S, STEADY, Lab, Trial, load_of
+from simulator.scenarios.questions.wording import round_up, significant
+from simulator.systems.architecture.config import Config
+
+TOP = 0.92
+"""The highest load of a map, as a share of the capacity. Closer to it, a backlog drains too slowly to be told from one that stays."""
+LOAD_STEPS = (1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10)
+LENGTHS = {8: (0.5, 1, 2, 4, 6, 10, 15, 20), 6: (0.5, 1, 2, 5, 10, 20), 4: (1, 3, 10, 20)}
+"""The lengths of the disturbance in time units, by the number of columns. The time unit is about one timeout."""
+TYPICAL_LENGTH = 10
+GRIDS = ((10, 8, 3), (10, 8, 1), (7, 6, 1), (4, 4, 1))
+"""(loads, lengths, seeds), from the most expensive."""
+MAX_EVENTS, CELL_UNITS = 150_000_000, 40
+"""The events of a whole map, if the run of a cell lasts this many time units on average."""
+MIN_SLOWDOWN, MAX_SLOWDOWN = 4, 50
+TREND_REQUESTS = 8000
+"""Over this many requests, the drain of a backlog at the load TOP is five standard deviations of its random walk."""
+
+
+class Setup(TypedDict):
+    """Everything that the cells of a map share. Loads are in `unit`, ascending, and include the diagram's own `load`.
+
+    disturbance: "slower" by the factor `slowdown`, "pause" or "crash". capacity: None if no tested load saturated the system.
+    rates: the mean rate of each client whose load varies. requests_per_load: requests per second for each unit of load.
+    error_share: of the requests that fail at a load that is sustained.
+    """
+
+    component: str
+    disturbance: str
+    slowdown: float
+    mitigation: str
+    limits: mitigations.Limits
+    load: float
+    unit: str
+    capacity: float | None
+    loads: list[float]
+    lengths_s: list[float]
+    time_unit_s: float
+    start_s: float
+    horizon_s: float
+    seeds: int
+    rates: dict[str, float]
+    requests_per_load: float
+    error_share: float
+
+
+def steady(config: Config, rates: dict[str, float]) -> Config:
+    """`config` with Poisson arrivals at `rates`."""
+    for name, rate in rates.items():
+        config = edits.edited(config, name, arrivals=Poisson(rate_per_s=rate))
+    return config
+
+
+def _mean_rates(lab: Lab, trial: Trial) -> dict[str, float]:
+    """The mean rate of each client whose load varies, from a run in which it is alone."""
+    rates = {}
+    for clients in (clients for clients in trial.config.clients if clients.arrivals.law not in STEADY):
+        if clients.arrivals.law == "recorded" and _uses_recorded_work(trial.config):
+            raise Mistake("question", N_("A recovery map needs a steady load, but this diagram takes its service times from a recording."))
+        alone = steady(trial.config, {other.name: 0.001 for other in trial.config.clients if other is not clients})
+        probe = lab.start(replace(trial, config=alone, duration_s=lab.document.duration_s))
+        probe.sample(lab.document.duration_s)
+        lab.count(probe)
+        rates[clients.name] = max(0.001, significant(probe.requests / lab.document.duration_s, 2))
+    return rates
+
+
+def _uses_recorded_work(config: Config) -> bool:
+    return any('"law":"recorded"' in part.model_dump_json() for part in config.parts if part.kind != "clients")
+
+
+def set_up(lab: Lab, trial: Trial, component: str, mitigation: str) -> Setup:
+    """The setup for a diagram without faults. `component` and `mitigation` are chosen here if they are empty."""
+    rates = _mean_rates(lab, trial)
+    trial = trial.with_config(steady(trial.config, rates))
+    trial = replace(trial, slo=lab.default_slo(trial))
+    now = tested(lab, trial)
+    (load, unit), found = load_of(trial.config, now.measured), find_capacity(lab, trial, now)
+    if found.passed is None or not found.first_to_saturate:
+        raise Mistake("question", N_("A recovery map needs a load that the system sustains, but none was found."))
+    busy, component = found.passed.measured, component or found.first_to_saturate
+    utilisation = busy.limiter.utilisation if busy.limiter and unit == "requests" else 1.0
+    capacity = load * found.factor / (utilisation if utilisation > 0.5 else 1.0)
+    time_unit_s = min(10.0, round_up(max(0.5, *mitigations.timeouts_s(trial.config))))
+    events_per_load = lab.events_per_s(found.passed.trial.config) / (load * found.factor)
+    loads, lengths, seeds = _grid(load, TOP * capacity, unit, events_per_load * time_unit_s * CELL_UNITS)
+    requests_per_load = busy.requests_per_s / (load * found.factor)
+    disturbance, slowdown = _disturbance(found.passed, component, min(1.0, 1 / found.factor))
+    start_s = max(10 * time_unit_s, lab.document.warm_up_s, AUTOSCALING_WARM_UP_S * edits.autoscales(trial.config))
+    return Setup(
+        component=component, disturbance=disturbance, slowdown=slowdown, limits=mitigations.queue_limits(trial.config, busy),
+        mitigation=mitigation or (mitigations.RETRY_BUDGET if mitigations.unbudgeted(trial.config) else mitigations.LOAD_SHEDDING),
+        load=load, unit=unit, capacity=significant(capacity, 2) if found.failed else None, loads=loads,
+        lengths_s=[length * time_unit_s for length in LENGTHS[lengths]], time_unit_s=time_unit_s, start_s=ceil(start_s), seeds=seeds,
+        horizon_s=round_up(min(3600, max(200 * time_unit_s, 2 * TREND_REQUESTS / (TOP * capacity * requests_per_load))), LOAD_STEPS),
+        rates=rates, requests_per_load=requests_per_load, error_share=busy.errors)
+
+
+def _disturbance(busy: Tested, component: str, own_load: float) -> tuple[str, float]:
+    """A cache crashes. Anything else slows down until it serves at most half of its usual calls, or stalls if it hardly uses its CPU.
+
+    own_load: the diagram's load as a share of that in `busy`.
+    """
+    kind, utilisation = edits.component(busy.trial.config, component).kind, busy.measured.usage[component].cores.utilisation * own_load
+    if kind == "cache":
+        return "crash", 1.0
+    if kind in ("function", "queue") or utilisation < 2 / MAX_SLOWDOWN:
+        return "pause", 1.0
+    return "slower", MIN_SLOWDOWN if utilisation >= 2 / MIN_SLOWDOWN else round_up(2 / utilisation)
+
+
+def _grid(load: float, top: float, unit: str, cell_events_per_load: float) -> tuple[list[float], int, int]:
+    """(loads, number of lengths, seeds) of the finest grid that is affordable. A capacity far above the load may be out of reach."""
+    affordable = MAX_EVENTS / (cell_events_per_load * GRIDS[-2][0] * GRIDS[-2][1] * 1.2)
+    top = min(top, max(3 * load, affordable))
+    for rows, lengths, seeds in GRIDS:
+        step = round_up(top / (rows + 2), LOAD_STEPS)
+        step = ceil(step) if unit == "users" else step
+        loads = [significant(step * row, 4) for row in range(1, int(top / step) + 1)]
+        loads = sorted([*[other for other in loads if abs(other - load) > 0.4 * step][1 - rows:], load])
+        if 2 * lengths * seeds * sum(loads) * cell_events_per_load <= MAX_EVENTS:
+            break
+    return loads, lengths, seeds
+
+
+def cell_trial(trial: Trial, setup: Setup, load: float, length_s: float, is_mitigated: bool) -> Trial:
+    """The trial of one cell, up to the horizon. With a length of 0 there is no disturbance."""
+    config = edits.with_load(steady(trial.config, setup["rates"]), load / setup["load"])
+    if is_mitigated:
+        config = mitigations.mitigated(config, setup["mitigation"], setup["limits"])
+    kind, start_ns = setup["disturbance"], round(setup["start_s"] * S)
+    repair = {"crash": "restart", "pause": "resume"}.get(kind, kind)
+    steps = [(start_ns, kind, setup["slowdown"]), (start_ns + round(length_s * S), repair, 1.0)] if length_s else []
+    usual = {action.target: action.params["factor"] for action in trial.actions}  # a variant of the guesses may slow it down for good
+    actions = [Action(at_ns, step, node, {"factor": factor * usual.get(node, 1.0)} if step == "slower" else {})
+               for at_ns, step, factor in steps for node in edits.instances(edits.component(config, setup["component"]))]
+    return Trial(config, [*trial.actions, *actions], trial.seed, trial.slo, setup["start_s"] + length_s + setup["horizon_s"])

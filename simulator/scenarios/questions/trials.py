@@ -1,0 +1,162 @@
+"""A trial is one short run of a variant of the user's diagram. The lab runs trials and counts what they cost."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from math import ceil
+from typing import TYPE_CHECKING, cast
+
+from pydantic import JsonValue
+
+from simulator.engine.action import Action, ActionRefused
+from simulator.engine.clock import S
+from simulator.engine.replication import Order
+from simulator.judges.objective import Objective
+from simulator.judges.service import MAX_ERROR_RATE
+from simulator.parts.options import NemesisOptions
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.questions import edits
+from simulator.scenarios.questions.faults import LOADS, in_force
+from simulator.scenarios.questions.wording import round_up, significant
+from simulator.scenarios.recordings.recording import Recording
+from simulator.scenarios.replayed import replayed
+from simulator.systems.architecture.config import Config
+
+if TYPE_CHECKING:
+    from simulator.systems.architecture.probe import Measurement, Probe
+
+REQUESTS, MAX_EVENTS = 20_000, 1_000_000
+"""A trial under steady load measures this many requests, or fewer if they cause more events than that."""
+MIN_SPAN_S, MAX_SPAN_S = 3, 3600
+SAMPLES = 64
+AUTOSCALING_WARM_UP_S = 90
+STEADY = ("poisson", "deterministic", "closed")
+LIGHT_LOADS = (0.1, 0.01, 0.001)
+SLO_MARGIN, MIN_SLO_MS = 5, 100
+"""The default SLO allows this multiple of the p99 under light load, and at least so many ms."""
+
+
+@dataclass(frozen=True, slots=True)
+class Trial:
+    """What is run. Without a `duration_s`, the lab chooses the duration and the warm-up."""
+
+    config: Config
+    actions: list[Action]
+    seed: int
+    slo: Objective | None = None
+    duration_s: float | None = None
+    warm_up_s: float = 0.0
+
+    def with_config(self, config: Config) -> Trial:
+        """The same trial of another diagram."""
+        return replace(self, config=config)
+
+    def overrides(self) -> dict[str, JsonValue]:
+        """The fields in which its scenario document differs from the user's."""
+        return {"config": self.config.model_dump(mode="json"), "actions": [action.document() for action in self.actions], "seed": self.seed,
+                "objective": self.slo and self.slo.model_dump(), "duration_s": self.duration_s, "warm_up_s": self.warm_up_s}
+
+
+def trial_document(document: Mapping[str, JsonValue], overrides: Mapping[str, JsonValue]) -> dict[str, JsonValue]:
+    """The scenario document of a trial. It leaves out the user's texts, which describe another run."""
+    return {**{name: document[name] for name in ("format", "system", "title", "positions") if name in document}, **overrides}
+
+
+def situation(document: ScenarioDocument) -> Trial:
+    """The user's diagram with its last load, and with the faults that are still in force at the end, from the start."""
+    config, faults = cast(Config, document.options).model_copy(update={"nemesis": NemesisOptions()}), in_force(document.deeds())
+    for change in (fault for fault in faults if fault.kind in LOADS):
+        for clients in config.clients:
+            if clients.hostile == (change.kind == "attack") and clients.arrivals.law != "closed":
+                config = edits.edited(config, clients.name, arrivals=edits.scaled(clients.arrivals, change.params["factor"]))
+    return Trial(config, [fault for fault in faults if fault.kind not in LOADS], document.seed, document.objective)
+
+
+def is_steady(config: Config) -> bool:
+    """Whether the rate of all clients is constant."""
+    return all(clients.arrivals.law in STEADY for clients in config.clients)
+
+
+def load_of(config: Config, measured: Measurement) -> tuple[float, str]:
+    """(the load of the legitimate clients, "requests" per second or "users" of a closed loop)."""
+    arrivals = [clients.arrivals for clients in config.clients if not clients.hostile]
+    users, rates = [law.clients for law in arrivals if law.law == "closed"], [getattr(law, "rate_per_s", 0.0) for law in arrivals]
+    if users and len(users) == len(arrivals):
+        return sum(users), "users"
+    return (sum(rates) if all(rates) else significant(measured.requests_per_s)), "requests"
+
+
+class Lab:
+    """Runs trials of one scenario. `beat` is called often and may raise to stop the work."""
+
+    def __init__(self, document: ScenarioDocument, inputs: Mapping[str, Recording], beat: Callable[[], None] = lambda: None) -> None:
+        self.document, self._inputs, self._beat = document, inputs, beat
+        self._raw = document.document()
+        self.events = self.requests = 0
+
+    def events_per_s(self, config: Config) -> float:
+        """An estimate of the events in one simulated second."""
+        duration_ns = 60 * S if is_steady(config) else self.document.duration_ns
+        return max(1e-9, float(self.document.facts.estimate(config, duration_ns, self._inputs)) / duration_ns * S)
+
+    def timed(self, trial: Trial, requests: int = REQUESTS) -> Trial:
+        """`trial` with a duration and a warm-up. A load that varies keeps the duration of the scenario."""
+        if trial.duration_s is not None:
+            return trial
+        settling_s = max(self.document.warm_up_s, _settling_s(trial))
+        if not is_steady(trial.config):
+            duration_s = self.document.duration_s
+            return replace(trial, duration_s=duration_s, warm_up_s=max(self.document.warm_up_s, min(settling_s, duration_s / 2)))
+        arrivals = [clients.arrivals for clients in trial.config.clients if not clients.hostile]
+        rate = sum(law.clients * 1000 / (law.think_ms + 10) if law.law == "closed" else getattr(law, "rate_per_s", 0) for law in arrivals)
+        span_s = ceil(max(MIN_SPAN_S, min(MAX_SPAN_S, requests / max(rate, 1e-3), MAX_EVENTS / self.events_per_s(trial.config))))
+        warm_up_s = ceil(max(settling_s, span_s / 3, AUTOSCALING_WARM_UP_S * edits.autoscales(trial.config)))
+        return replace(trial, duration_s=warm_up_s + span_s, warm_up_s=warm_up_s)
+
+    def start(self, trial: Trial) -> Probe:
+        """A run of a trial that has a duration. Pass it to `count` afterwards."""
+        from simulator.systems.architecture.probe import Probe  # loads Numba
+
+        document = parse(trial_document(self._raw, trial.overrides()))
+        actions = tuple(sorted(document.deeds(), key=lambda action: action.at_ns))
+        inputs = replayed(document, self._inputs, trial.seed, actions)
+        order = Order(document.duration_ns, document.warm_up_ns, SAMPLES, actions, inputs, self._beat, trial.slo)
+        return Probe(cast(Config, document.options), trial.seed, order)
+
+    def count(self, probe: Probe) -> None:
+        """Add a finished run to the totals."""
+        self.events, self.requests = self.events + probe.events, self.requests + probe.requests
+
+    def measure(self, trial: Trial) -> Measurement:
+        """Run a trial to its end."""
+        probe = self.start(self.timed(trial))
+        try:
+            return probe.measure()
+        except ActionRefused as refused:
+            said = Phrase(refused.template, **refused.values)
+            raise Mistake("actions", Phrase("{field}: {said}", field="actions", said=said)) from None
+        finally:
+            self.count(probe)
+
+    def default_slo(self, trial: Trial) -> Objective:
+        """An SLO that the diagram meets comfortably under light load and without faults."""
+        for factor in LIGHT_LOADS:
+            config = edits.with_load(edits.with_load(trial.config, factor), factor / 100, hostile=True)
+            light = self.measure(self.timed(Trial(config, [], trial.seed), REQUESTS // 5))
+            if light.stable and not (light.limiter and light.limiter.saturated):
+                break
+        failure_share = min(0.5, round_up(max(MAX_ERROR_RATE, 2 * light.errors)))
+        return Objective(below_ms=round_up(max(MIN_SLO_MS, SLO_MARGIN * (light.p99_ms or 0))), failure_share=failure_share)
+
+
+def _settling_s(trial: Trial) -> float:
+    """The time that callers need to notice the faults, and a database to fail over."""
+    if not trial.actions:
+        return 0.0
+    crashed = {action.target.rpartition("-")[0] for action in trial.actions if action.kind == "crash"}
+    zone_fails = any(action.kind == "zone_fails" for action in trial.actions)
+    failovers = [part.failover_s for part in trial.config.parts
+                 if part.kind == "store" and part.instances > 1 and (zone_fails or part.name in crashed)]
+    return min(MAX_SPAN_S, trial.config.detection_ms / 1000 + max(failovers, default=0.0) + 1)

@@ -1,0 +1,64 @@
+"""Numbers and lists as the answers to questions show them."""
+
+from collections.abc import Sequence
+from functools import reduce
+from math import floor, log10
+
+from simulator.engine.words import N_
+from simulator.judges.objective import Objective
+from simulator.scenarios.mistake import Phrase
+
+ROUND_STEPS = (1, 2, 5, 10)
+
+
+def significant(value: float, digits: int = 3) -> float:
+    """`value` rounded to significant digits."""
+    return float(f"{value:.{digits}g}")
+
+
+def round_up(value: float, steps: Sequence[float] = ROUND_STEPS) -> float:
+    """The smallest of `steps` times a power of ten that is at least `value`, which must be positive."""
+    power = 10.0 ** floor(log10(value))
+    return significant(next(step for step in steps if step * power >= value * (1 - 1e-9)) * power)
+
+
+def number(value: float, digits: int = 3) -> str:
+    """Significant digits without an exponent: 0.125, 12.5, 1,250."""
+    return f"{significant(value, digits):,.6f}".rstrip("0").rstrip(".")
+
+
+def latency(ms: float | None) -> str:
+    """A latency with its unit."""
+    if ms is None:
+        return "–"
+    return f"{number(ms)} ms" if ms < 1000 else f"{number(ms / 1000)} s"
+
+
+def seconds(value: float) -> str:
+    """A time with its unit."""
+    return f"{number(value)} s"
+
+
+def percent(share: float) -> str:
+    """The number in front of a percent sign."""
+    return number(100 * share, 2)
+
+
+def load_text(value: float, unit: str) -> Phrase:
+    """A load. `unit` is "requests" (per second) or "users" (of a closed loop)."""
+    return Phrase(N_("{count} users") if unit == "users" else N_("{rate} req/s"), count=number(value, 4), rate=number(value, 4))
+
+
+def slo_text(slo: Objective) -> Phrase:
+    """An SLO as one phrase."""
+    most = number(100 * slo.failure_share)
+    if slo.below_ms is None:
+        return Phrase(N_("at most {most} % errors"), most=most)
+    return Phrase(N_("p{share} ≤ {below} ms, at most {most} % errors"), share=number(100 * slo.percentile, 6),
+                  below=number(slo.below_ms, 6), most=most)
+
+
+def listed(items: Sequence[str], most: int = 3) -> str:
+    """The first items with commas between them, and the number of the others."""
+    shown = reduce(lambda first, second: Phrase(N_("{first}, {second}"), first=first, second=second), items[:most])
+    return shown if len(items) <= most else Phrase(N_("{names} and {count} more"), names=shown, count=len(items) - most)

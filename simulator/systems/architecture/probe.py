@@ -1,0 +1,129 @@
+"""Untraced runs for questions about a diagram: one that is measured as a whole, and one that its caller watches step by step."""
+
+from collections import deque
+from dataclasses import dataclass
+from typing import NamedTuple
+
+import numpy as np
+
+from simulator.engine import compiled
+from simulator.engine.clock import MS, S
+from simulator.engine.replication import Order
+from simulator.engine.simulation import Plan
+from simulator.systems.architecture.backlog import current_backlog
+from simulator.systems.architecture.bottleneck import Bottleneck
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.diagnosis import describe, diagnose
+from simulator.systems.architecture.facts import ARCHITECTURE
+from simulator.systems.architecture.simulation import Architecture
+from simulator.systems.architecture.summary import cost_per_h
+from simulator.systems.architecture.usage import Usage, snapshot
+from simulator.systems.architecture.verdicts import Requests, verdicts
+
+
+@dataclass(frozen=True, slots=True)
+class Limiter:
+    """The resource that is saturated, or would saturate first. `template` and `values` make the sentence that names it."""
+
+    component: str
+    resource: str
+    utilisation: float
+    saturated: bool
+    template: str
+    values: dict[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class Measurement:
+    """A run after its warm-up. `meets_slo` includes that the load is sustained. `errors`: the share of requests that failed or hang."""
+
+    stable: bool
+    meets_slo: bool
+    p99_ms: float | None
+    errors: float
+    cost_per_h: float
+    requests_per_s: float
+    span_s: float
+    usage: dict[str, Usage]
+    cold_share: dict[str, float]  # of each function's invocations, including the warm-up
+    unprocessed: int  # messages that are dead letters, lost or pending
+    limiter: Limiter | None
+
+
+class Sample(NamedTuple):
+    """The queued calls and messages at a moment, and totals up to it. Hostile clients count only in `queued` and `calls`."""
+
+    at_s: float
+    queued: int
+    sent: int
+    ok: int
+    failed: int  # requests, and dead letters
+    retries: int
+    calls: tuple[int, ...]  # attempts, by component
+
+
+class Probe:
+    """A run that performs the actions of its order as it advances."""
+
+    def __init__(self, config: Config, seed: int, order: Order) -> None:
+        cut = Plan(order.duration_ns, order.duration_ns, order.duration_ns)
+        self._run = Architecture(ARCHITECTURE, config, seed, cut, order.inputs, {"warm_up_ns": order.warm_ns}, keep=False)
+        if self._run.interpreted and compiled.POSSIBLE:
+            raise compiled.NotCompiled  # many runs follow
+        self._run.objective = order.objective
+        self._order, self._actions = order, deque(order.actions)
+
+    @property
+    def events(self) -> int:
+        """The number of events so far."""
+        return self._run.events
+
+    @property
+    def requests(self) -> int:
+        """The number of requests so far, including hostile ones."""
+        return int(self._run.state.clients["sent"].sum())
+
+    def _advance(self, until_ns: int) -> None:
+        while self._actions and self._actions[0].at_ns < until_ns:
+            action = self._actions.popleft()
+            self._run.advance(action.at_ns)
+            self._run.apply(action)
+        self._run.advance(until_ns)
+        self._order.beat()
+
+    def sample(self, at_s: float) -> Sample:
+        """Advance to a time and read the counters. The order must have no warm-up."""
+        self._advance(min(round(at_s * S), self._order.duration_ns))
+        state, requests = self._run.state, Requests(self._run)
+        calls = np.bincount(state.links["target"], state.links["attempts"], len(state.components))
+        return Sample(at_s, int(current_backlog(state).length.sum()), int(state.clients["sent"][state.clients["hostile"] == 0].sum()),
+                      requests.ok, requests.failed + int(state.nodes["dead_letters"].sum()), int(state.links["retries"].sum()),
+                      tuple(map(int, calls)))
+
+    def measure(self) -> Measurement:
+        """Run to the end."""
+        run, order = self._run, self._order
+        step = max(1, order.duration_ns // order.samples)
+        before = snapshot(run.state, current_backlog(run.state))
+        for stop in sorted({*range(step, order.duration_ns, step), order.warm_ns, order.duration_ns} - {0}):
+            self._advance(stop)
+            run.evidence.observe(stop, run.state)
+            if stop == order.warm_ns:
+                before = snapshot(run.state, current_backlog(run.state))
+        usage, diagnosis = diagnose(run, before, snapshot(run.state, current_backlog(run.state)))
+        return self._measurement(usage, diagnosis.bottleneck())
+
+    def _measurement(self, usage: list[Usage], found: Bottleneck | None) -> Measurement:
+        run, nodes = self._run, self._run.state.nodes
+        result, requests, span_s = verdicts(run), Requests(run), (run.now_ns - run.warm_ns) / S
+        missed, latencies, names = requests.failed + result["overdue"], requests.latencies(), [part.name for part in run.config.parts]
+        p99_ns = latencies.quantile(0.99) if latencies.count and result["stable"] else None
+        return Measurement(
+            stable=result["stable"], meets_slo=result["served"] and (result["objective"] is None or bool(result["objective"]["met"])),
+            p99_ms=None if p99_ns is None else p99_ns / MS, errors=missed / max(1, requests.ok + missed),
+            cost_per_h=sum(cost_per_h(run, part) for part in run.config.parts), requests_per_s=(requests.ok + missed) / span_s,
+            span_s=span_s, usage=dict(zip(names, usage, strict=True)),
+            cold_share={function.name: int(pool.cold) / max(1, int(pool.cold + pool.waited + pool.warm))
+                        for function, pool in zip(run.config.functions, run.state.pools, strict=False)},
+            unprocessed=int((nodes["accepted"] - nodes["processed"]).sum()),
+            limiter=found and Limiter(names[found.component], found.resource, found.utilisation, found.saturated, *describe(run, found)))
