@@ -1,13 +1,13 @@
 """Helpers for imported diagrams: unique names, client components and bilingual descriptions."""
 
 import json
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 from typing import TypedDict
 
 from simulator.engine.clock import MS, S
+from simulator.systems.architecture.names import valid_name
 
 Json = dict[str, object]
 Sentence = tuple[str, Mapping[str, object]]
@@ -58,9 +58,10 @@ class Names:
         self._numbers: dict[str, int] = {}
 
     def component(self, name: str) -> str:
-        """A unique, valid component name derived from `name`: lower-case letters, digits and underscores."""
-        plain = re.sub(r"[^a-z0-9]+", "_", name.lower()).strip("_")
-        return self.new(plain if plain[:1].isalpha() else f"part_{plain}".rstrip("_"))
+        """A unique component name. It is `name` as typed, unless that is taken or not valid."""
+        found = valid_name(name, self._taken)
+        self._taken.add(found)
+        return found
 
     def new(self, name: str) -> str:
         """`name`, truncated if too long and with a numeric suffix if already taken."""
@@ -116,10 +117,10 @@ def shortened(text: str) -> str:
     return text if len(text) <= _QUOTED_LENGTH else f"{text[:_QUOTED_LENGTH]}…"
 
 
-def name_list(names: Iterable[str]) -> str:
+def name_list(names: Iterable[str], most: int = _MAX_LISTED) -> str:
     """The first few names, followed by an ellipsis if there are more."""
     found = list(names)
-    return ", ".join(map(shortened, found[:_MAX_LISTED])) + (", …" if len(found) > _MAX_LISTED else "")
+    return ", ".join(map(shortened, found[:most])) + (", …" if len(found) > most else "")
 
 
 def localized(file: Path, sentences: Iterable[Sentence]) -> dict[str, str]:
