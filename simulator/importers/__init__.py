@@ -1,1 +1,1 @@
-"""Importers: request logs, distributed traces and compose files, read and turned into scenarios."""
+"""Importers: request logs, distributed traces, Compose files and Kubernetes manifests, read and turned into scenarios."""

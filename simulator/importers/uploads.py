@@ -1,52 +1,36 @@
-"""Distinguishes uploaded traces and Compose files from request logs, and builds a scenario from them."""
+"""Builds a scenario from uploaded traces, a Compose file or Kubernetes manifests."""
 
 import re
-from collections.abc import Callable
-from typing import BinaryIO, Literal
+from typing import BinaryIO
 
 from simulator.engine.words import N_
-from simulator.importers.compose import read_compose, scenario_of_compose
+from simulator.importers.compose import scenario_of_compose
+from simulator.importers.deployments import read_deployment
+from simulator.importers.detection import Kind, kind_of_file
 from simulator.importers.diagram.common import ImportedScenario
-from simulator.importers.logs.lines import Limits, decoded
-from simulator.importers.traces import call_graph, read_traces, scenario_of_traces
-from simulator.importers.traces.options import Cores, SamplingRate
+from simulator.importers.traces import calibrated_scenario, call_graph, read_traces
+from simulator.importers.traces.options import Cores, SamplingRate, parse_cores
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake, Phrase
 
-Kind = Literal["traces", "compose"]
+__all__ = ["Kind", "kind_of_file", "scenario_of_file"]
 
-_HEAD_LENGTH = 65536
-_SPANS = ({"resourceSpans"}, {"instrumentationLibrarySpans"}, {"startTimeUnixNano"}, {"traceID", "operationName", "startTime"},
-          {"traceId", "operationName", "startTime"}, {"traceId", "localEndpoint"}, {"traceId", "binaryAnnotations"})
-"""Key combinations that occur in OpenTelemetry, Jaeger and Zipkin spans, but not in a log that merely has trace IDs."""
-
-_ENDINGS = re.compile(r"(?:\.(?:json|jsonl|ndjson|txt|ya?ml|gz))+$", re.I)
-_SERVICES = re.compile(r"^services[ \t]*:[ \t]*(?:\{.*|#.*)?$", re.M)
+_ENDINGS = re.compile(r"(?:\.(?:json|jsonl|ndjson|txt|ya?ml|gz|zip|tar|tgz))+$", re.I)
+MIN_RATE_PER_S, MAX_RATE_PER_S = 0.001, 10_000_000
 
 
-def kind_of_file(file: BinaryIO, filename: str) -> Kind | None:
-    """Classify a file by its first bytes and rewind it. None means a request log or an unreadable file."""
-    try:
-        head = next(decoded(file, Limits()))[:_HEAD_LENGTH]
-    except Mistake:
-        return None
-    finally:
-        file.seek(0)
-    if re.search(r"\.ya?ml(?:\.gz)?$", filename, re.I) or _SERVICES.search(head):
-        return "compose"
-    names = set(re.findall(r'"(\w+)"\s*:', head))
-    return "traces" if any(keys <= names for keys in _SPANS) else None
+def scenario_of_file(file: BinaryIO, filename: str, *, cores: Cores = None, sampling_rate: SamplingRate = None,
+                     rate_per_s: float | None = None) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+    """The scenario document for traces, a Compose file or manifests, and caveats for the user. Raises Mistake for an invalid file.
 
-
-def scenario_of_file(file: BinaryIO, filename: str, *, cores: Cores = None,
-                     sampling_rate: SamplingRate = None) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
-    """The scenario document for a trace export or Compose file, and caveats for the user. Raises Mistake for an invalid file.
-
-    `cores` and `sampling_rate` apply to traces only.
+    `sampling_rate` applies only to traces, and `rate_per_s`, the load, only to the other kinds.
     """
     name = _ENDINGS.sub("", "".join(character for character in filename if character.isprintable())).strip() or "file"
     kind = kind_of_file(file, filename) or "traces"
-    document, remarks = _of_traces(file, name, cores, sampling_rate) if kind == "traces" else _BUILDERS[kind](file, name)
+    if kind == "traces":
+        document, remarks = _of_traces(file, name, cores, sampling_rate)
+    else:
+        document, remarks = _of_deployment(file, kind, name, cores, rate_per_s)
     try:
         parse(dict(document))
     except Mistake as invalid:
@@ -58,12 +42,12 @@ def scenario_of_file(file: BinaryIO, filename: str, *, cores: Cores = None,
 def _of_traces(file: BinaryIO, name: str, cores: Cores, sampling_rate: SamplingRate) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
     traces = read_traces(file)
     graph = call_graph(traces.spans)
-    return scenario_of_traces(graph, name, cores=cores, sampling_rate=sampling_rate), (*traces.remarks, *graph.remarks)
+    return calibrated_scenario(graph, name, cores=cores, sampling_rate=sampling_rate), (*traces.remarks, *graph.remarks)
 
 
-def _of_compose(file: BinaryIO, name: str) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
-    composition = read_compose(file, name=name)
-    return scenario_of_compose(composition, name), composition.remarks
-
-
-_BUILDERS: dict[Kind, Callable[[BinaryIO, str], tuple[ImportedScenario, tuple[Phrase, ...]]]] = {"compose": _of_compose}
+def _of_deployment(file: BinaryIO, kind: Kind, name: str, cores: Cores,
+                   rate_per_s: float | None) -> tuple[ImportedScenario, tuple[Phrase, ...]]:
+    if rate_per_s is not None and not MIN_RATE_PER_S <= rate_per_s <= MAX_RATE_PER_S:
+        raise Mistake("rate", N_("The load must be from 0.001 to 10,000,000 requests per second."))
+    composition = read_deployment(file, kind, name)
+    return scenario_of_compose(composition, name, cores=parse_cores(cores), rate_per_s=rate_per_s), composition.remarks

@@ -71,8 +71,7 @@ COMPOSE_REFUSALS = {
     "nested variables": (f"services: {{a: {{image: '{'${A:-' * 60}'}}}}", "50 levels"),
     "replicas": ("services: {a: {image: a, scale: 1001}}", "1,000 instances"),
     "replicas of many digits": (f"services: {{a: {{image: a, scale: '{'9' * 5000}'}}}}", "1,000 instances"),
-    "queues times consumers": (services(11, lambda at: "image: kafka") + "".join(
-        f"  worker{at}: {{image: a, links: [{', '.join(f's{n}' for n in range(11))}]}}\n" for at in range(11)), "100 components"),
+    "services and their clients": (services(99, lambda at: "image: a"), "100 components"),
     "only consumers": ("services: {worker: {image: a, links: [mq]}, mq: {image: kafka}}", "no service that can handle"),
 }
 

@@ -1,14 +1,17 @@
 """Compose importer: reads a Compose file into components and links, and builds a scenario from them."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import BinaryIO
 
 from simulator.importers.compose.composition import Component, Composition, Link
 from simulator.importers.compose.document import documents
+from simulator.importers.compose.lifecycle import exposure, roles
 from simulator.importers.compose.links import links
 from simulator.importers.compose.scenario import scenario_of_compose
 from simulator.importers.compose.services import Service, as_mapping, services
-from simulator.importers.compose.sizes import cpus, instances, memory_bytes
+from simulator.importers.compose.sizes import cpus, instances, memory_bytes, reserved_cpus
+from simulator.importers.compose.traefik import traefik_routes
 from simulator.importers.diagram.kinds import ComponentKind, is_monitoring, kind_by_name, kind_of
 from simulator.scenarios.mistake import Phrase
 
@@ -21,9 +24,12 @@ def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, nam
     """Parse the Compose file called `name`. `variables` are those of its .env file. Raises Mistake for an invalid file."""
     remarks: list[Phrase] = []
     found = services(documents(file), variables or {}, remarks, name)
-    components = tuple(_component(name, service) for name, service in found.items())
-    return Composition(components, links(found, {component.name: component.kind for component in components}),
-                       tuple(dict.fromkeys(remarks)))
+    components = [_component(name, service) for name, service in found.items()]
+    kinds = {component.name: component.kind for component in components}
+    dependencies, routes = links(found, kinds), traefik_routes(found)
+    role = roles(found, kinds, dependencies)
+    components = [replace(component, role=role[component.name], routes=routes.get(component.name, ())) for component in components]
+    return Composition(tuple(components), dependencies, tuple(dict.fromkeys(remarks)))
 
 
 def _component(name: str, service: Service) -> Component:
@@ -33,4 +39,4 @@ def _component(name: str, service: Service) -> Component:
     return Component(name, image, kind, instances(service), cpus(service), memory_bytes(service),
                      tuple(map(str, profiles)) if isinstance(profiles, list) and "" not in profiles else (),  # "" is always active
                      tuple(map(str, as_mapping(service.get("networks")))),
-                     kind == "service" and is_monitoring(image or name))
+                     kind == "service" and is_monitoring(image or name), exposure=exposure(service), reserved_cpus=reserved_cpus(service))

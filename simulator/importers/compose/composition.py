@@ -1,23 +1,47 @@
-"""The model of a Compose file: sized components, and the dependencies and calls between them."""
+"""The model of a Compose file or of Kubernetes manifests: sized components, and the dependencies and calls between them."""
 
-from dataclasses import dataclass
-from typing import Literal
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import IntEnum
+from typing import Literal, NamedTuple
 
 from simulator.importers.diagram.kinds import ComponentKind
 from simulator.importers.former_names import former_fields
 from simulator.scenarios.mistake import Phrase
 
 Evidence = Literal["depends_on", "links", "environment", "command", "labels", "networks"]
+Role = Literal["server", "worker", "job", "infrastructure", "external"]
+"""A worker consumes messages. A job runs once or on a schedule. An external component is only known by its address."""
+
+
+class Exposure(IntEnum):
+    """How a component can be reached from outside. LOCAL is a random host port, or one on the loopback interface."""
+
+    NONE = 0
+    LOCAL = 1
+    PUBLIC = 2
+
+
+class Route(NamedTuple):
+    """A proxy's rule. An empty path matches every request."""
+
+    target: str
+    path: str = ""
+    weight: float = 1.0
 
 
 @former_fields(watches="monitoring")
 @dataclass(frozen=True)
 class Component:
-    """A Compose service.
+    """A Compose service or a Kubernetes workload.
 
     cpus, memory_bytes: the limits of one instance, or None.
     profiles: if not empty, the service starts only under one of them.
     monitoring: the service only observes others, like a trace collector or a database admin UI.
+    reserved_cpus: the CPUs that one instance is guaranteed, or None.
+    expects_calls: a Kubernetes Service selects it, so it has callers even if the file names none.
+    options: further options of the diagram's component, such as `autoscaling`.
+    guessed: the options that the file does not determine, besides cores and service times.
     """
 
     name: str
@@ -29,6 +53,13 @@ class Component:
     profiles: tuple[str, ...]
     networks: tuple[str, ...]
     monitoring: bool
+    role: Role = "server"
+    exposure: Exposure = Exposure.NONE
+    routes: tuple[Route, ...] = ()
+    reserved_cpus: float | None = None
+    expects_calls: bool = False
+    options: Mapping[str, Mapping[str, float]] = field(default_factory=dict, hash=False)
+    guessed: tuple[str, ...] = ()
 
 
 @former_fields(said="evidence")
@@ -49,8 +80,9 @@ class Link:
 @former_fields(parts="components")
 @dataclass(frozen=True)
 class Composition:
-    """A parsed Compose file. Components are in file order and links in component order. `remarks` report what the file leaves undefined."""
+    """A parsed file. Components are in file order and links in component order. `remarks` report what the file leaves undefined."""
 
     components: tuple[Component, ...]
     links: tuple[Link, ...]
     remarks: tuple[Phrase, ...]
+    source: Literal["compose", "kubernetes"] = "compose"

@@ -1,164 +1,140 @@
-"""Builds the architecture diagram of a Compose file: sized components, and a call for each link.
+"""Builds the architecture diagram of a Compose file or of Kubernetes manifests: one component for each service, and its calls.
 
-A Compose file does not describe request handling. Each component therefore gets a default service time and then calls its dependencies
-sequentially.
+Neither describes request handling. Each component therefore gets a default service time and then calls its dependencies sequentially.
 """
 
-import re
-from collections.abc import Iterable
-from graphlib import TopologicalSorter
+from collections import Counter
+from collections.abc import Mapping
 from math import ceil
 
-from simulator.engine.words import N_
-from simulator.importers.compose.composition import Component, Composition, Link
-from simulator.importers.diagram.bounds import check_components
-from simulator.importers.diagram.common import Json, Names, rounded
+from simulator.importers.compose.caches import cached_databases
+from simulator.importers.compose.composition import Component, Composition, Route
+from simulator.importers.compose.cores import CORES, cpus_of
+from simulator.importers.compose.load import Load
+from simulator.importers.compose.topology import Topology, is_http_cache
+from simulator.importers.diagram.common import MAX_REQUEST_TYPES, Json, Names, clients, rounded
 from simulator.importers.diagram.steps import sequential
-from simulator.scenarios.mistake import Mistake
+from simulator.systems.architecture.route_options import MAX_ROUTES
+
+__all__ = ["CORES", "HIT_SHARE", "RATE_PER_S", "WORK_MS", "Diagram"]
 
 WORK_MS = {"service": 5.0, "proxy": 0.1, "cache": 0.1, "store": 1.0, "queue": 0.1}
 """Default service times."""
 
-CORES, MAX_CORES = 2, 1000
-"""Cores of an instance without a CPU limit, and the maximum."""
+RATE_PER_S = 20.0
+"""The default total request rate. It is lowered if a component would be more than half busy."""
 
-RATE_PER_S, MAX_UTILISATION = 20.0, 0.5
-"""The default total request rate. It is lowered if a component would exceed this utilisation."""
-
-_LOAD_GENERATOR = re.compile(r"load-?_?(?:gen|test)|locust|(?:^|[^a-z])(?:k6|jmeter|gatling|vegeta|wrk)(?:$|[^a-z])", re.I)
-_SERVICE_DISCOVERY = re.compile(r"(?:^|[^a-z])(?:consul|eureka|nacos|zookeeper)(?:$|[^a-z])", re.I)
-"""Service discovery is queried occasionally, not once per request."""
-
-_CONSUMER = re.compile(r"worker|consumer|processor|subscriber|listener|handler|sidekiq|celery|(?:^|[^a-z])jobs?(?:$|[^a-z])", re.I)
+HIT_SHARE = 0.8
+_MAX_MEMORY_MB = 10_000_000
 
 
 class Diagram:
     """The diagram of a Composition.
 
-    components: in the format of the architecture's Config.
-    entries: the names of the components that clients call.
-    omitted: services that are not in the diagram.
-    cyclic_links: links that were dropped because they would close a cycle.
-    unreachable: components without callers.
-    standalone_caches: caches that are modelled as databases.
+    names: the diagram's name for each of the file's. components, links: in the format of the architecture's Config.
+    cores: CPUs per instance, by component or under "" for those without a limit. rate_per_s: the total request rate, if it is known.
     """
 
-    def __init__(self, composition: Composition):
-        self._components = {component.name: component for component in composition.components if not _is_omitted(component)}
-        self.omitted = [component.name for component in composition.components if component.name not in self._components]
-        candidates = [name for name, component in self._components.items() if component.kind in ("service", "proxy")]
-        self._callees, self.cyclic_links = _without_cycles(self._components, composition.links)
-        self._unique = Names("clients", *[f"clients_{number}" for number in range(2, 10)])
-        self.names = {name: self._unique.component(name) for name in self._components}
-        self._consumers = {name: self._detach_consumers(name) for name, component in self._components.items() if component.kind == "queue"}
-        self._queue_names = {name: [self.names[name], *[self._unique.component(name) for _further in consumers[1:]]]
-                             for name, consumers in self._consumers.items()}
-        check_components(sum(map(len, self._queue_names.values())))
-        caches = [name for name, component in self._components.items() if component.kind == "cache"]
-        self._origins = {name: database for name in caches if (database := self._attach_database(name))}
-        self.standalone_caches = [self.names[name] for name in caches if name not in self._origins]
-        called = {target for targets in (*self._callees.values(), *self._consumers.values(), self._origins.values()) for target in targets}
-        self.entries = [name for name in candidates if name not in called]
-        if not self.entries:
-            raise Mistake("file", N_("The file defines no service that can handle requests."))
-        self.unreachable = [self.names[name] for name in self._components if name not in called and name not in self.entries]
-        self.components = [spec for component in self._components.values() for spec in self._components_for(component)]
+    def __init__(self, composition: Composition, cores: Mapping[str, int] | None = None, rate_per_s: float | None = None):
+        self.topology = topology = Topology(composition)
+        unique = Names()
+        self.names = {name: unique.component(name) for name in topology.components}
+        self.cpus, self.guessed_cores = cpus_of(topology.components, cores or {})
+        self._routes = {name: routes for name in topology.components if (routes := self._routes_of(name))}
+        requests = [(entry, path) for entry in topology.entries for path in self._paths(entry)]
+        entries = {entry: count / len(requests) for entry, count in Counter(entry for entry, _path in requests).items()}
+        self.load = Load(topology, {name: self._forwarded(name) for name in self._routes}, entries,
+                         {name: self._time_ms(component) for name, component in topology.components.items()})
+        specs = {name: self._spec(component) for name, component in topology.components.items()}
+        self.rate_per_s = rate_per_s or self.load.rate_per_s(specs, RATE_PER_S)
+        senders = clients([(self.names[entry], path, 1.0) for entry, path in requests], self.rate_per_s)
+        guessed: Json = {} if rate_per_s else {"guessed": ["arrivals"]}
+        client_names = [unique.new(sender["name"]) for sender in senders]
+        self.components = [{**sender, "name": name, **guessed} for sender, name in zip(senders, client_names, strict=True)]
+        self.components += specs.values()
+        calls = [(client_names[position // MAX_REQUEST_TYPES], entry) for position, (entry, _path) in enumerate(requests)]
+        calls += [(self.names[source], target) for source, targets in topology.callees.items() for target in targets]
+        self.links = self.load.links(list(dict.fromkeys(calls)), self.names)
 
-    @property
-    def rate_per_s(self) -> float:
-        """The total request rate: the default, or a lower rate at which the bottleneck is 50 % utilised."""
-        visits = dict.fromkeys(self._components, 0.0) | dict.fromkeys(self.entries, 1 / len(self.entries))
-        busiest = 0.0
-        for name in reversed(list(TopologicalSorter(self._callees).static_order())):
-            component = self._components[name]
-            busiest = max(busiest, visits[name] * WORK_MS[component.kind] / 1000 / component.instances / (component.cpus or CORES))
-            for target in self._callees[name]:
-                visits[target] += visits[name] / (len(self._callees[name]) if component.kind == "proxy" else 1)
-        return rounded(min(RATE_PER_S, MAX_UTILISATION / busiest), 2)
+    def _routes_of(self, name: str) -> list[Route]:
+        """The routes of a proxy, or of a queue to its consumers. Without any, it is modelled as a service."""
+        topology, targets = self.topology, self.topology.callees[name]
+        allowed = ("store",) if topology.is_database_proxy(name) else ("service", "proxy")
+        if topology.components[name].kind not in ("proxy", "queue") or any(topology.components[to].kind not in allowed for to in targets):
+            return []
+        stated = [route for route in topology.components[name].routes if route.target in targets]
+        routes = stated or [Route(target) for target in targets]
+        if len(routes) > MAX_ROUTES:
+            routes = [Route(target, "", count) for target, count in Counter(route.target for route in routes).items()]
+        return routes if len(routes) <= MAX_ROUTES else []
 
-    def _callers(self, name: str) -> list[str]:
-        return [caller for caller, targets in self._callees.items() if name in targets]
+    def _paths(self, name: str) -> list[str]:
+        return list(dict.fromkeys(route.path for route in self._routes.get(name, ()))) or [""]
 
-    def _detach_consumers(self, queue: str) -> list[str]:
-        """Identify the consumers of a queue and remove their calls to it.
+    def _forwarded(self, name: str) -> dict[str, float]:
+        """The fraction of a proxy's calls that each target gets. Clients use all paths equally; other callers use the first."""
+        routes, is_entry = self._routes[name], name in self.topology.entries
+        found = dict.fromkeys(self.topology.callees[name], 0.0)
+        paths = self._paths(name)[:None if is_entry else 1]
+        for path in paths:
+            total = sum(route.weight for route in routes if route.path == path)
+            for route in routes:
+                found[route.target] += route.weight / total / len(paths) if route.path == path else 0
+        return found
 
-        Consumers are the callers with a worker-like name. Failing that, they are the callers that have no callers themselves, provided
-        that some producer remains.
-        """
-        callers = self._callers(queue)
-        workers = [name for name in callers if _CONSUMER.search(name)]
-        idle = [name for name in callers if not self._callers(name)]
-        consumers = workers or (idle if len(idle) < len(callers) else [])
-        for name in consumers:
-            self._callees[name].remove(queue)
-        return consumers
+    def _speed(self, name: str) -> float:
+        """A fractional CPU limit is modelled as whole cores that are slower."""
+        return self.cpus[name] / ceil(self.cpus[name])
 
-    def _attach_database(self, cache: str) -> str | None:
-        """Put a cache in front of the database that all of its callers use, preferring the database with the fewest callers.
+    def _work_ms(self, component: Component) -> float:
+        is_application = component.kind == "proxy" and component.name not in self._routes and bool(self.topology.callees[component.name])
+        return WORK_MS["service" if is_application else component.kind]
 
-        The callers then call only the cache. Returns the database, or None if there is none.
-        """
-        callers = self._callers(cache)
-        databases = [name for name, component in self._components.items() if component.kind == "store"
-                     and all(name in self._callees[caller] for caller in callers)]
-        if not callers or not databases:
-            return None
-        database = min(databases, key=lambda name: len(self._callers(name)))
-        for caller in callers:
-            self._callees[caller].remove(database)
-        return database
+    def _time_ms(self, component: Component) -> float:
+        return self._work_ms(component) / self._speed(component.name)
 
-    def _components_for(self, component: Component) -> list[Json]:
-        """The diagram components for a service. A queue may need several."""
-        name = self.names[component.name]
-        if component.kind == "queue":
-            return self._queue(component, name)
-        limit = min(component.cpus or CORES, MAX_CORES)
-        size: Json = {"name": name, "instances": component.instances, "cores": ceil(limit)}
-        if component.name in self._origins:
-            return [{"kind": "cache", "target": self.names[self._origins[component.name]]} | size]
-        if component.kind in ("store", "cache"):
-            return [{"kind": "store"} | size]
-        targets = self._callees[component.name]
-        if component.kind == "proxy" and len(targets) == 1 and self._components[targets[0]].kind != "queue":
-            return [{"kind": "balancer", "target": self.names[targets[0]]} | size]
-        share: Json = {"share": 1 / len(targets)} if component.kind == "proxy" and len(targets) > 1 else {}
-        calls: list[Json] = [{"do": "call", "part": callee, **share} for target in targets
-                             for callee in self._queue_names.get(target, [self.names[target]])]
-        work: Json = {"do": "work", "time": {"law": "exponential", "mean_ms": WORK_MS[component.kind]}}
-        speed = {"speed": limit / ceil(limit)} if component.cpus and limit < ceil(limit) else {}
-        return [{"kind": "service"} | size | speed | {"endpoints": [{"name": "get", "steps": sequential([work, *calls])}]}]
+    def _spec(self, component: Component) -> Json:
+        name = component.name
+        time: Json = {"law": "deterministic", "mean_ms": rounded(self._time_ms(component))}
+        if component.kind == "queue" and name in self._routes:
+            _kind, options, guessed = self._proxy(component, time)
+            return {"kind": "queue", "name": self.names[name], **options, "guessed": [*guessed, "at_once"]}
+        if name in self._routes:
+            kind, options, guessed = self._proxy(component, time)
+        elif component.kind == "cache":
+            kind, options, guessed = "cache", {"target": "", "work": time, "hit_share": HIT_SHARE}, ["work", "hit_share"]
+        elif component.kind == "store":
+            times: Json = {option: {"law": "exponential", "mean_ms": rounded(factor * self._time_ms(component))}
+                           for option, factor in (("read", 1), ("write", 2))}
+            kind, options, guessed = "store", times, list(times)
+        else:
+            kind, options, guessed = self._service(component)
+        guessed = [*(["cores"] if name in self.guessed_cores else []), *component.guessed, *guessed]
+        return {"kind": kind, "name": self.names[name], "instances": component.instances, "cores": ceil(self.cpus[name]), **options,
+                "guessed": guessed}
 
-    def _queue(self, component: Component, name: str) -> list[Json]:
-        targets = [self.names[consumer] for consumer in self._consumers[component.name]]
-        specs: list[Json] = []
-        if not targets:
-            targets = [self._unique.component(f"{name} reader")]
-            specs.append({"kind": "service", "name": targets[0], "endpoints": [{"name": "take"}]})
-        queues = zip(self._queue_names[component.name], targets, strict=True)
-        return specs + [{"kind": "queue", "name": queue, "target": target} for queue, target in queues]
+    def _proxy(self, component: Component, time: Json) -> tuple[str, Json, list[str]]:
+        routes = self._routes[component.name]
+        if len(routes) > 1 or routes[0].path:
+            written = [{"target": self.names[route.target], "weight": route.weight, "path": route.path} for route in routes]
+            return "balancer", {"routes": written, "work": time}, ["work"] if component.routes else ["work", "routes"]
+        options: Json = {"target": self.names[routes[0].target], "work": time}
+        if is_http_cache(component):
+            return "cache", options | {"hit_share": HIT_SHARE}, ["work", "hit_share"]
+        return "balancer", options, ["work"]
 
-
-def _is_omitted(component: Component) -> bool:
-    """Whether the service is off the request path or does not start by default."""
-    idle = component.monitoring or bool(component.profiles) or component.instances < 1
-    return idle or bool(_LOAD_GENERATOR.search(component.name) or _SERVICE_DISCOVERY.search(f"{component.name} {component.image}"))
-
-
-def _without_cycles(components: dict[str, Component], links: Iterable[Link]) -> tuple[dict[str, list[str]], list[tuple[str, str]]]:
-    """The callees of each component, and the links that were dropped because a call cycle would deadlock."""
-    callees: dict[str, list[str]] = {name: [] for name in components}
-    reaches = {name: {name} for name in components}
-    cyclic_links = []
-    for link in sorted(links, key=lambda link: not link.is_call):  # an address is better evidence than start order
-        if link.source not in components or link.target not in components or components[link.source].kind not in ("service", "proxy"):
-            continue
-        if link.source in reaches[link.target]:
-            cyclic_links.append((link.source, link.target))
-            continue
-        callees[link.source].append(link.target)
-        for reached in reaches.values():
-            if link.source in reached and link.target not in reached:
-                reached.update(reaches[link.target])
-    positions = {name: position for position, name in enumerate(components)}
-    return {name: sorted(targets, key=positions.__getitem__) for name, targets in callees.items()}, cyclic_links
+    def _service(self, component: Component) -> tuple[str, Json, list[str]]:
+        """A service. A queue needs a consumer, so a broker without one is a service that only accepts messages."""
+        name, is_broker = component.name, component.kind == "queue"
+        caches = cached_databases(self.topology, name)
+        steps: list[Json] = [{"do": "work", "time": {"law": "exponential", "mean_ms": self._work_ms(component)}}]
+        for target in self.topology.callees[name]:
+            if target not in caches.values():
+                call: Json = {"do": "call", "part": self.names[target]}
+                call |= {"share": self.load.shares[target]} if self.load.shares[target] < 1 else {}
+                steps.append(call | ({"cache": self.names[caches[target]]} if target in caches else {}))
+        options: Json = {"speed": rounded(self._speed(name))} if self._speed(name) < 1 else {}
+        if component.memory_bytes and not is_broker:
+            options["memory_mb"] = min(max(1, component.memory_bytes >> 20), _MAX_MEMORY_MB)
+        options |= {**component.options, "endpoints": [{"name": "put" if is_broker else "get", "steps": sequential(steps)}]}
+        return "service", options, ["endpoints", "call_mb"] if "memory_mb" in options else ["endpoints"]

@@ -6,6 +6,7 @@ from typing import BinaryIO
 import yaml
 
 from simulator.engine.words import N_
+from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.loader import Loader
 from simulator.importers.logs.lines import Limits, decoded
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -18,9 +19,16 @@ _PASTED = re.compile(r"^```.*$", re.M)
 def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, object]]:
     """The top-level mapping of each YAML document in `file`."""
     text = "".join(decoded(file, limits, N_("This is not a text file. Upload a Compose file, as plain text or .gz.")))
-    text = _PASTED.sub("", text).replace("\xa0", " ")
+    return [document for document in parsed(text, Budget()) if isinstance(document, dict)]
+
+
+def parsed(text: str, budget: Budget) -> list[object]:
+    """The YAML or JSON documents in `text`. Their expanded size is taken from `budget`."""
+    found: list[object] = []
     try:
-        found = list(yaml.load_all(text, Loader))
+        loader = Loader(_PASTED.sub("", text).replace("\xa0", " ").replace("\ufeff", "").rstrip("\x1a\0"), budget)
+        while loader.check_data():
+            found.append(loader.get_data())
     except yaml.MarkedYAMLError as error:
         line = error.problem_mark.line + 1 if error.problem_mark else 1
         if "'\\t'" in str(error.problem):
@@ -31,4 +39,4 @@ def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, object]
         raise
     except (yaml.YAMLError, ValueError, OverflowError):
         raise Mistake("file", N_("The file contains a character or value that is not valid in YAML.")) from None
-    return [document for document in found if isinstance(document, dict)]
+    return found

@@ -1,20 +1,12 @@
 """Infers the dependencies between the services of a Compose file."""
 
-import re
 from collections.abc import Iterator, Mapping
 
+from simulator.importers.compose.addresses import command_text, hosts_in, hosts_in_setting
 from simulator.importers.compose.composition import Evidence, Link
 from simulator.importers.compose.services import Service, as_mapping
-from simulator.importers.diagram.kinds import ComponentKind, kind_of
-
-_HOST = re.compile(
-    r"(?P<before>//|@|^|[\s=,;|'\"(\[])(?P<host>[a-z0-9][\w.-]*)(?P<after>:(?=\d|\$|$|[\s,;])|(?=[/\s,;|'\")\]?]|$))", re.I | re.A)
-_HOST_OPTION = re.compile(r"(?:-h|--?host(?:name)?|server|host|address|data source)[\s=]+\Z", re.I)
-_ADDRESS_SETTING = re.compile(
-    r"\w*?(?:HOSTS?|HOSTNAME|ADDR|ADDRESS|ADDRESSES|URLS?|URI|ENDPOINTS?|SERVERS?|BROKERS?|NODES?|PEERS?|UPSTREAMS?|SERVICE|SEEDS|POINTS|CONNECT)",
-    re.I)
-_CALLER_SETTING = re.compile(r"CORS|ORIGIN|ALLOWED|CALLBACK|REDIRECT|PUBLIC|EXTERNAL|ADVERTISED|LISTENERS", re.I)
-"""Settings that name a service's callers, or its own address."""
+from simulator.importers.compose.traefik import traefik_routes
+from simulator.importers.diagram.kinds import ComponentKind
 
 _ORDER: tuple[ComponentKind, ...] = ("proxy", "service", "cache", "queue", "store")
 
@@ -27,8 +19,9 @@ def links(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind]) -
         for target, evidence in _references(service, hosts):
             if target in services and target != name and evidence not in found.setdefault((name, target), []):
                 found[name, target].append(evidence)
-    for proxy, target in _routed_by_labels(services):
-        found.setdefault((proxy, target), []).append("labels")
+    for proxy, routes in traefik_routes(services).items():
+        for target in dict.fromkeys(route.target for route in routes):
+            found.setdefault((proxy, target), []).append("labels")
     for first, second in _private_pairs(services):
         if (first, second) not in found and (second, first) not in found:
             found[(first, second) if _ORDER.index(kinds[first]) <= _ORDER.index(kinds[second]) else (second, first)] = ["networks"]
@@ -55,40 +48,9 @@ def _references(service: Service, hosts: Mapping[str, str]) -> Iterator[tuple[st
         yield target, "links"
     hosts = {**hosts, **{alias.lower(): target for target, _colon, alias in linked if alias}}
     for name, value in as_mapping(service.get("environment")).items():
-        if not _CALLER_SETTING.search(str(name)):
-            for target in _addresses(str(value), hosts, _ADDRESS_SETTING.fullmatch(str(name)) is not None):
-                yield target, "environment"
+        yield from ((hosts[host], "environment") for host in hosts_in_setting(str(name), str(value)) if host in hosts)
     for command in (service.get("entrypoint"), service.get("command")):
-        for target in _addresses(_words(command), hosts, False):
-            yield target, "command"
-
-
-def _routed_by_labels(services: Mapping[str, Service]) -> Iterator[tuple[str, str]]:
-    """Pairs of a Traefik proxy and a service whose labels make it route HTTP requests there."""
-    proxies = [name for name, service in services.items()
-               if "traefik" in str(service.get("image")).rpartition("/")[2] and kind_of(str(service.get("image"))) == "proxy"
-               and not re.search(r"auth|cert", str(service.get("image")).rpartition("/")[2])]
-    for name, service in services.items():
-        written = as_mapping(as_mapping(service.get("deploy")).get("labels")) | as_mapping(service.get("labels"))
-        labels = {label.lower(): str(value).lower() for label, value in written.items() if label.lower().startswith("traefik.")}
-        protocols = {label.split(".")[1] for label in labels}
-        routed = "http" in protocols or (labels and not protocols & {"tcp", "udp"})
-        if routed and labels.get("traefik.enable") != "false" and name not in proxies:
-            yield from ((proxy, name) for proxy in proxies)
-
-
-def _words(command: object) -> str:
-    return " ".join(map(str, command)) if isinstance(command, list) else str(command or "")
-
-
-def _addresses(text: str, hosts: Mapping[str, str], expected: bool) -> Iterator[str]:
-    """The services whose addresses occur in `text`. A bare host name counts only if an address is `expected`."""
-    for found in _HOST.finditer(text):
-        target = hosts.get(found["host"].lower())
-        start = found.start("host")
-        if target and (expected or found["before"] in ("//", "@") or found["after"]
-                       or _HOST_OPTION.search(text, max(0, start - 20), start)):
-            yield target
+        yield from ((hosts[host], "command") for host in hosts_in(command_text(command)) if host in hosts)
 
 
 def _private_pairs(services: Mapping[str, Service]) -> Iterator[tuple[str, str]]:

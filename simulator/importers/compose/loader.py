@@ -36,9 +36,9 @@ class _Size(NamedTuple):
 class Loader(yaml.SafeLoader):
     """Yields only mappings with string keys, lists and scalars, within the limits of `expansion`. Knows the tags of Compose."""
 
-    def __init__(self, text: str) -> None:
+    def __init__(self, text: str, budget: Budget | None = None) -> None:
         super().__init__(text)
-        self._budget = Budget()
+        self._budget = budget or Budget()
         self._anchored: dict[yaml.Node, _Size] = {}
         self._depth = self._deepest = self._merged = 0
 

@@ -1,39 +1,73 @@
-"""Builds a scenario from a Compose file."""
+"""Builds a scenario from a Compose file or from Kubernetes manifests."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from simulator.importers.compose.composition import Composition
-from simulator.importers.compose.diagram import CORES, WORK_MS, Diagram
+from simulator.importers.compose.composition import Composition, Exposure
+from simulator.importers.compose.diagram import CORES, HIT_SHARE, WORK_MS, Diagram
+from simulator.importers.compose.load import MAX_VISITS
 from simulator.importers.diagram.bounds import check_diagram
-from simulator.importers.diagram.common import ImportedScenario, Sentence, clients, duration_s, localized, name_list
+from simulator.importers.diagram.common import ImportedScenario, Json, Sentence, duration_s, localized, name_list
 from simulator.scenarios.document import FORMAT
 
 _SENTENCES = Path(__file__).parent / "scenario.json"
+_MAX_LISTED, _LIST_CHARACTERS = 30, 1800
+"""All lists share these characters, because a scenario's text is limited."""
 
 
-def scenario_of_compose(composition: Composition, name: str) -> ImportedScenario:
-    """The scenario document (for `parse`) of a Composition, titled after `name`. Raises Mistake if no valid diagram can be built."""
-    diagram = Diagram(composition)
-    client_specs = clients([(diagram.names[entry], "", 1.0) for entry in diagram.entries], diagram.rate_per_s)
-    check_diagram([*client_specs, *diagram.components])
+def scenario_of_compose(composition: Composition, name: str, *, cores: Mapping[str, int] | None = None,
+                        rate_per_s: float | None = None) -> ImportedScenario:
+    """The scenario document (for `parse`) of a Composition, titled after `name`. Raises Mistake if no valid diagram can be built.
+
+    `cores` and `rate_per_s` replace guesses, as described in Diagram.
+    """
+    diagram = Diagram(composition, cores, rate_per_s)
+    check_diagram(diagram.components)
+    links: Json = {"links": diagram.links} if diagram.links else {}
+    text: list[Sentence] = [(f"source_{composition.source}", {}), *_assumptions(diagram, rate_per_s is None), *_lists(diagram)]
     return {
-        "format": FORMAT, "system": "architecture", "title": localized(_SENTENCES, [("title", {"name": name[:100]})]),
-        "text": localized(_SENTENCES, _text(diagram)), "watch_for": localized(_SENTENCES, [("try", {})]),
-        "duration_s": duration_s(diagram.rate_per_s), "config": {"parts": [*client_specs, *diagram.components]}}
+        "format": FORMAT, "system": "architecture", "title": localized(_SENTENCES, [(f"title_{composition.source}", {"name": name[:100]})]),
+        "text": localized(_SENTENCES, text), "watch_for": localized(_SENTENCES, [("try", {})]),
+        "duration_s": duration_s(diagram.rate_per_s), "config": {"parts": diagram.components, **links}}
 
 
-def _text(diagram: Diagram) -> Iterator[Sentence]:
-    """The scenario's description: facts from the file, assumptions and approximations."""
-    yield "said", {}
-    yield "assumed", {"cores": CORES, "rate": f"{diagram.rate_per_s:.10g}", "work": f"{WORK_MS['service']:g}",
-                      "store": f"{WORK_MS['store']:g}"}
-    yield "entries", {"names": name_list(diagram.names[entry] for entry in diagram.entries)}
-    if diagram.omitted:
-        yield "left", {"names": name_list(diagram.omitted)}
-    if diagram.cyclic_links:
-        yield "cut", {"names": name_list(f"{source} → {target}" for source, target in diagram.cyclic_links)}
-    if diagram.standalone_caches:
-        yield "alike", {"names": name_list(diagram.standalone_caches)}
-    if diagram.unreachable:
-        yield "alone", {"names": name_list(diagram.unreachable)}
+def _assumptions(diagram: Diagram, guessed_rate: bool) -> Iterator[Sentence]:
+    yield "times", {"work": f"{WORK_MS['service']:g}", "store": f"{WORK_MS['store']:g}"}
+    yield "guessed_rate" if guessed_rate else "given_rate", {"rate": f"{diagram.rate_per_s:.10g}"}
+    if any("hit_share" in component for component in diagram.components):
+        yield "hit_rate", {"percent": f"{100 * HIT_SHARE:g}"}
+    if any("memory_mb" in component for component in diagram.components):
+        yield "memory", {}
+    if diagram.links:
+        yield "timeouts", {}
+
+
+def _lists(diagram: Diagram) -> Iterator[Sentence]:
+    """The components and calls that were guessed, approximated or left out."""
+    topology, components = diagram.topology, diagram.topology.components
+    queues = [name for name, component in components.items() if component.kind == "queue"]
+    reached = topology.reachable(topology.entries)
+    unlimited = [name for name in diagram.guessed_cores if name not in queues or not topology.callees[name]]
+    lists = {
+        "exposed" if components[topology.entries[0]].exposure != Exposure.NONE else "uncalled": topology.entries,
+        "default_cores": [name for name in unlimited if not components[name].reserved_cpus],
+        "reserved_cores": [name for name in unlimited if components[name].reserved_cpus],
+        "fractional": [name for name, cpus in diagram.cpus.items() if cpus % 1 and components[name].kind != "service"],
+        "per_node": [name for name, component in components.items() if "instances" in component.guessed],
+        "guessed_calls": [f"{source} → {target}" for source, target in topology.guessed_links],
+        "task_queues": topology.brokers,
+        "no_consumer": [name for name in queues if not topology.callees[name]],
+        "several_consumers": [name for name in queues if len(topology.callees[name]) > 1],
+        "autoscaled": [name for name, component in components.items() if "autoscaling" in component.options],
+        "external": [name for name, component in components.items() if component.role == "external"],
+        "sampled": [name for name in components if diagram.load.shares[name] < 1],
+        "jobs": topology.jobs,
+        "omitted": topology.omitted,
+        "cycles": [f"{source} → {target}" for source, target in topology.cyclic_links],
+        "idle": [name for name in components if name not in reached]}
+    most = _LIST_CHARACTERS // sum(map(bool, lists.values()))
+    for key, names in lists.items():
+        if names:
+            listed = name_list(names, _MAX_LISTED)
+            listed = listed if len(listed) <= most else f"{listed[:most].rsplit(', ', 1)[0]}, …"
+            yield key, {"names": listed, "cores": CORES, "visits": f"{MAX_VISITS:g}"}

@@ -15,8 +15,8 @@ Service = dict[str, object]
 
 MAX_SERVICES = 99
 _READ = ("image", "build", "deploy", "scale", "cpus", "cpu_count", "cpu_quota", "cpu_period", "mem_limit", "profiles", "depends_on",
-         "links", "networks", "hostname", "container_name")
-"""The service keys that are read, besides the environment, the labels and the commands."""
+         "links", "networks", "hostname", "container_name", "restart")
+"""The service keys that are read, besides the environment, the labels, the commands and the ports."""
 
 _REPLACED = ("command", "entrypoint")
 _MAPPED = ("environment", "depends_on", "networks", "labels")
@@ -152,7 +152,8 @@ class _Interpolator:
         environment = as_mapping(service.get("environment"))  # a name without a value inherits the host's variable
         found["environment"] = self.interpolate({name: f"${{{name}}}" if value is None else value for name, value in environment.items()})
         found["labels"] = self.interpolate(as_mapping(service.get("labels")))
-        self.unset = known  # undefined variables in the environment, labels and commands are not reported
+        found |= {name: self.interpolate(service[name]) for name in ("ports", "expose") if name in service}
+        self.unset = known  # undefined variables in the environment, labels, commands and ports are not reported
         return found | {name: self.interpolate(service[name]) for name in _READ if name in service}
 
     def interpolate(self, value: object) -> object:

@@ -22,20 +22,26 @@ def instances(service: Service) -> int:
 def cpus(service: Service) -> float | None:
     """The CPU limit in cores."""
     quota, period = _number(service.get("cpu_quota")), _number(service.get("cpu_period")) or _PERIOD_US
-    limit = _number(_limits(service).get("cpus", service.get("cpus"))) or _number(service.get("cpu_count"))
+    limit = _number(_resources(service, "limits").get("cpus", service.get("cpus"))) or _number(service.get("cpu_count"))
     limit = limit or (quota / period if quota else None)
     return max(limit, _MIN_CPUS) if limit else None
 
 
+def reserved_cpus(service: Service) -> float | None:
+    """The CPU reservation in cores."""
+    reserved = _number(_resources(service, "reservations").get("cpus"))
+    return max(reserved, _MIN_CPUS) if reserved else None
+
+
 def memory_bytes(service: Service) -> int | None:
     """The limit, written as 512M, 1.5gb or a number of bytes."""
-    value = _BYTES.fullmatch(str(_limits(service).get("memory", service.get("mem_limit"))).strip())
+    value = _BYTES.fullmatch(str(_resources(service, "limits").get("memory", service.get("mem_limit"))).strip())
     size = float(value[1]) * 1024 ** " kmgt".index(value[2].lower() or " ") if value else 0
     return int(size) if 0 < size < 2**63 else None
 
 
-def _limits(service: Service) -> dict[str, object]:
-    return as_mapping(as_mapping(as_mapping(service.get("deploy")).get("resources")).get("limits"))
+def _resources(service: Service, key: str) -> dict[str, object]:
+    return as_mapping(as_mapping(as_mapping(service.get("deploy")).get("resources")).get(key))
 
 
 def _number(value: object) -> float | None:

@@ -1,1 +1,1 @@
-"""Code that the compose and trace importers share to build an architecture diagram."""
+"""Code that the Compose, Kubernetes and trace importers share to build an architecture diagram."""

@@ -22,7 +22,7 @@ _PROGRAMS: dict[ComponentKind, str] = {
 }
 _KINDS: dict[str, ComponentKind] = {name: kind for kind, names in _PROGRAMS.items() for name in names.split()}
 _TOOLS = re.compile(
-    r"\b(?:exporter|g?ui|web|express|commander|admin|console|connect|rest|manager|backup|cli|insight|init|setup|schema|seed|client)\b")
+    r"\b(?:exporter|g?ui|web|express|commander|admin|console|connect|rest|manager|backup|cli|insight|init|setup|schema|seed|client|meta|operator|proxy|dashboards?|migrations?|migrate)\b")
 """Words that mark a tool for a database rather than the database itself, as in redis-commander."""
 
 
@@ -50,6 +50,8 @@ _ENDINGS: dict[str, ComponentKind] = {
     "db": "store", "database": "store", "cache": "cache", "queue": "queue", "broker": "queue",
     "proxy": "proxy", "lb": "proxy", "ingress": "proxy"}
 
+_REPLICATION_ROLES = ("primary", "master", "leader", "replica", "replicas", "slave", "follower")
+
 _MONITORING = re.compile(
     r"(?<![a-z])(?:jaeger\w*|zipkin|otel|opentelemetry|prometheus|grafana|loki|tempo|kibana|fluent\w*|filebeat|cadvisor|alertmanager|adminer"
     r"|pgadmin\d?|phpmyadmin|portainer|dozzle|exporter|collector|commander|redisinsight|mongo-express|kafka-ui|all-in-one)(?![a-z])")
@@ -63,6 +65,7 @@ def is_monitoring(image: str) -> bool:
 def kind_by_name(name: str) -> ComponentKind:
     """The kind of a component whose image is uninformative: "redis", "orders-db" or "frontend-proxy". A "kafka-consumer" is a service."""
     words = re.findall(r"[a-z]+", name.lower())
+    words = words[:-1] if len(words) > 1 and words[-1] in _REPLICATION_ROLES and words[-2] != "queue" else words
     if len(words) == 1 and words[0] in _KINDS:
         return _KINDS[words[0]]
     return _ENDINGS.get(words[-1], "service") if words else "service"

@@ -1,4 +1,4 @@
-"""Handles uploaded logs, traces and Compose files, and recognises proxy configurations. Each is parsed in a job."""
+"""Handles uploaded logs, traces, Compose files and Kubernetes manifests, and recognises proxy configurations. Each is parsed in a job."""
 
 from collections.abc import Callable
 from io import BytesIO
@@ -8,7 +8,8 @@ from django.utils import translation
 from django.utils.translation import gettext
 
 from simulator.engine.words import N_
-from simulator.importers import proxies, uploads
+from simulator.importers import uploads
+from simulator.importers.detection import is_proxy_config
 from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.traces.options import Cores, SamplingRate
 from simulator.runs import Mistake, Phrase
@@ -23,9 +24,9 @@ TIME_FACTOR = 3
 """The longest log, of 20 million rows, takes two thirds of the default time limit on an idle machine."""
 
 ADDRESS = "/api/recordings/architecture/"
-"""The endpoint for traces and Compose files."""
+"""The endpoint for traces, Compose files and Kubernetes manifests."""
 
-ACCEPTED_FIELDS = {"traces": ["cores", "sampling_rate"]}
+ACCEPTED_FIELDS = {"traces": ["cores", "sampling_rate"], "compose": ["cores"], "kubernetes": ["cores"]}
 """The optional fields of that endpoint, by the kind of file that they apply to."""
 
 PROXY_CONFIG = "proxy_config"
@@ -35,6 +36,8 @@ _NO_LOG = {
     PROXY_CONFIG: proxy_config.WRONG_ENDPOINT,
     "traces": N_("The file contains traces, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
     "compose": N_("This is a Compose file, not a request log. Send it to /api/recordings/architecture/ to create a scenario from it."),
+    "kubernetes": N_("The file contains Kubernetes manifests, not a request log. Send it to /api/recordings/architecture/ to create a "
+                     "scenario from it."),
 }
 
 MAX_TEXT_LENGTH = 5000
@@ -73,7 +76,7 @@ def store_replay(file: BinaryIO, filename: str, mapping: dict[str, object] | Non
 
 
 def store_architecture(file: BinaryIO, filename: str, who: Who, visibility: str = "private") -> Scenario:
-    """Build a scenario from traces or a Compose file, and save it for this user."""
+    """Build a scenario from traces, a Compose file or Kubernetes manifests, and save it for this user."""
     return import_architecture(file, filename, who, visibility)[0]
 
 
@@ -81,26 +84,32 @@ def import_architecture(file: BinaryIO, filename: str, who: Who, visibility: str
                         sampling_rate: SamplingRate = None) -> tuple[Scenario, str]:
     """Like store_architecture, with the kind of the file. `cores` and `sampling_rate` apply to the kinds in ACCEPTED_FIELDS."""
     needs_create(who)
-    kind, document, remarks = _read(_scenario_of_file, file, filename, cores, sampling_rate)
+    kind, document, remarks = _read(read_architecture, file, filename, cores, sampling_rate, None)
+    return save_scenario(dict(with_remarks(document, remarks)), who, visibility=visibility), kind
+
+
+def with_remarks(document: ImportedScenario, remarks: tuple[Phrase, ...]) -> ImportedScenario:
+    """Append the remarks to the document's text, in each language."""
     for language, text in document["text"].items():
         with translation.override(language):
             document["text"][language] = " ".join([text, *(remark.say(gettext) for remark in remarks)])[:MAX_TEXT_LENGTH]
-    return save_scenario(dict(document), who, visibility=visibility), kind
+    return document
 
 
-def _scenario_of_file(file: BinaryIO, filename: str, cores: Cores,
-                      sampling_rate: SamplingRate) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
-    if proxies.product_of(file, filename):
+def read_architecture(file: BinaryIO, filename: str, cores: Cores, sampling_rate: SamplingRate,
+                      rate_per_s: float | None) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
+    """The kind of the file, its scenario and the remarks on it. Needs no database."""
+    if is_proxy_config(file, filename):
         raise Mistake("file", proxy_config.WRONG_ENDPOINT, status=415)
     kind = uploads.kind_of_file(file, filename) or "traces"
-    return kind, *uploads.scenario_of_file(file, filename, cores=cores, sampling_rate=sampling_rate)
+    return kind, *uploads.scenario_of_file(file, filename, cores=cores, sampling_rate=sampling_rate, rate_per_s=rate_per_s)
 
 
 def _other_kind(file: BinaryIO, filename: str, mapping: dict[str, object] | None) -> str | None:
     """The kind of the file, or None for a request log. An explicit mapping implies a request log."""
     if mapping is not None:
         return None
-    return PROXY_CONFIG if proxies.product_of(file, filename) else uploads.kind_of_file(file, filename)
+    return PROXY_CONFIG if is_proxy_config(file, filename) else uploads.kind_of_file(file, filename)
 
 
 def _stored(file: BinaryIO, filename: str, mapping: dict[str, object] | None, name: str, who: Who, visibility: str,

@@ -172,7 +172,7 @@ class NewRecording(LogSetupFields):
 
 
 class NewArchitecture(TraceFields):
-    """Jaeger, Zipkin or OpenTelemetry traces as JSON, or a Docker Compose file."""
+    """Jaeger, Zipkin or OpenTelemetry traces as JSON, a Docker Compose file, or Kubernetes manifests."""
 
     file = s.FileField()
     visibility = s.ChoiceField(choices=VISIBILITIES, default="private")

@@ -76,10 +76,10 @@ class ImportedArchitecture(ImportFields, shapes.WholeScenario):
 
 
 class Architecture(Upload):
-    """A scenario built from traces or a Compose file."""
+    """A scenario built from traces, a Compose file or Kubernetes manifests."""
 
     @operation(
-        N_("Create a custom scenario from traces or a Compose file."),
+        N_("Create a custom scenario from traces, a Compose file or Kubernetes manifests."),
         ImportedArchitecture, 400, 413, 415, status=201, body=shapes.NewArchitecture)
     def post(self, request):
         access.needs_create(self.who)

@@ -5,10 +5,11 @@ from rest_framework import serializers as s
 
 
 class TraceFields(s.Serializer):
-    """Facts about a traced system. Other kinds of files ignore them."""
+    """Facts that the file lacks. A kind of file to which one does not apply ignores it."""
 
     cores = s.CharField(required=False, allow_blank=True, max_length=10_000, help_text=N_(
-        "Traces only. The total number of cores of each service: one number, or numbers by service, as in orders=4, payments=2."))
+        "The cores of each service: one number, or numbers by service, as in orders=4, payments=2. For traces this is the total; for "
+        "Compose files and Kubernetes manifests it is per instance."))
     sampling_rate = s.CharField(required=False, allow_blank=True, max_length=100, help_text=N_(
         "Traces only. The fraction of requests that were traced, as in 0.1 or 10%."))
 

@@ -42,11 +42,12 @@ def test_each_sample_becomes_a_scenario_that_runs(name):
 
 def test_component_sizes_come_from_the_file():
     found = parts(SHOP)
-    assert set(found) == {"clients", "web", "stock", "gateway", "db", "cache", "queue", "queue_reader"}
+    assert set(found) == {"clients", "web", "stock", "gateway", "db", "cache", "queue"}
     assert {name: (found[name]["instances"], found[name]["cores"], found[name].get("speed", 1)) for name in ("web", "stock", "db")} == {
         "web": (3, 1, 0.5), "stock": (1, 2, 0.75), "db": (1, 2, 1)}
     assert (found["gateway"]["kind"], found["gateway"]["target"]) == ("balancer", "web")
-    assert (found["cache"]["kind"], found["cache"]["target"], asked(found["web"])) == ("cache", "db", ["cache"])
+    assert (found["cache"]["kind"], found["cache"]["target"]) == ("cache", "")
+    assert found["web"]["endpoints"][0]["steps"][1:] == [{"do": "call", "part": "db", "cache": "cache"}]
 
 
 def test_queue_consumers_are_inferred_from_names():
@@ -58,9 +59,9 @@ services:
   jobs: {image: rabbitmq}
   db: {image: postgres}
 """)
-    assert [(name, part["target"]) for name, part in found.items() if part["kind"] == "queue"] == [
-        ("jobs", "mail_worker"), ("jobs_2", "invoice_worker")]
-    assert asked(found["web"]) == ["jobs", "jobs_2", "db"] and asked(found["mail_worker"]) == ["db"]
+    assert [(name, [route["target"] for route in part["routes"]]) for name, part in found.items() if part["kind"] == "queue"] == [
+        ("jobs", ["mail-worker", "invoice-worker"])]
+    assert asked(found["web"]) == ["jobs", "db"] and asked(found["mail-worker"]) == ["db"]
     assert [ask["part"] for ask in found["clients"]["asks"]] == ["web"]
 
 

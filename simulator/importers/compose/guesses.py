@@ -1,0 +1,63 @@
+"""Guesses the calls that a file leaves out because the addresses are built into the images. The scenario's text lists each."""
+
+import re
+from collections.abc import Mapping
+
+from simulator.importers.compose.composition import Component, Exposure
+from simulator.importers.diagram.kinds import kind_by_name
+
+Callees = dict[str, list[str]]
+
+_DATA = ("store", "cache", "queue")
+_MIN_BACKENDS = 3
+"""One or two services without callers may be background processes. More are taken for the backends of the front end."""
+
+
+def add_guesses(components: Mapping[str, Component], callees: Callees) -> list[tuple[str, str]]:
+    """Add calls to components that have no callers, and return these calls."""
+    states_calls = {name for name, targets in callees.items() if targets}
+    added: list[tuple[str, str]] = []
+
+    def orphans() -> list[Component]:
+        called = {target for targets in callees.values() for target in targets}
+        return [component for name, component in components.items() if name not in called]
+
+    def add(source: str, targets: list[Component]) -> None:
+        callees[source] += [target.name for target in targets]
+        added.extend((source, target.name) for target in targets)
+
+    services = [component for component in components.values() if component.kind == "service" and component.role != "external"]
+    owners = {_stem(service.name): service.name for service in services}
+    for orphan in orphans():  # "orders-db" belongs to "orders"
+        if orphan.kind in _DATA and _stem(orphan.name) and _stem(orphan.name) in owners:
+            add(owners[_stem(orphan.name)], [orphan])
+    if len(services) == 1:
+        add(services[0].name, [orphan for orphan in orphans() if orphan.kind in _DATA])
+    for name, proxy in components.items():  # its configuration is in another file
+        if proxy.kind == "proxy" and proxy.exposure == Exposure.PUBLIC and not callees[name]:
+            add(name, [orphan for orphan in orphans() if orphan.kind == "service" and _is_backend(orphan)])
+    fronts = _fronts(components, callees)
+    if len(fronts) == 1 and fronts[0] not in states_calls:
+        backends = [orphan for orphan in orphans() if orphan.kind != "queue" and _is_backend(orphan) and orphan.name != fronts[0]]
+        many = [backend for backend in backends if backend.kind == "service"]
+        add(fronts[0], [backend for backend in backends if backend.expects_calls] or (many if len(many) >= _MIN_BACKENDS else []))
+    return added
+
+
+def _stem(name: str) -> str:
+    """A name without the words that only state a component's kind."""
+    words = re.split(r"[-_. ]+", name.lower())
+    return "".join(word for word in words if kind_by_name(word) not in _DATA and word not in ("service", "svc")).removesuffix("service")
+
+
+def _is_backend(component: Component) -> bool:
+    return component.role == "server" and (component.exposure != Exposure.PUBLIC or component.kind in _DATA)
+
+
+def _fronts(components: Mapping[str, Component], callees: Callees) -> list[str]:
+    """The services that get requests from outside, directly or through proxies."""
+    found = [name for name, component in components.items() if component.exposure == Exposure.PUBLIC]
+    for name in found:
+        if components[name].kind == "proxy":
+            found += [target for target in callees[name] if target not in found]
+    return [name for name in found if components[name].kind == "service"]

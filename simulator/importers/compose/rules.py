@@ -1,0 +1,31 @@
+"""Turns the host and path rules of Traefik, an Ingress or an HTTPRoute into routes."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from simulator.importers.compose.composition import Route
+
+MAX_PATH_LENGTH = 80
+
+
+class Rule(NamedTuple):
+    """Requests for `host` and `path` go to `target`. Rules that match the same requests share them by weight."""
+
+    host: str
+    path: str
+    target: str
+    weight: float = 1.0
+
+
+def routes_of(rules: Sequence[Rule]) -> tuple[Route, ...]:
+    """The distinct routes. A path starts with its host only if the host decides between targets."""
+    targets: dict[str, dict[str, set[str]]] = {}  # by path and host
+    for rule in rules:
+        targets.setdefault(rule.path or "/", {}).setdefault(rule.host.lower(), set()).add(rule.target)
+    by_host = any(len({frozenset(names) for names in hosts.values()}) > 1 for hosts in targets.values())
+    routes: dict[tuple[str, str], Route] = {}
+    for rule in rules:
+        path = f"{rule.host.lower() if by_host else ''}{rule.path or '/'}" if by_host or targets.keys() != {"/"} else ""
+        path = "".join(filter(str.isprintable, path[-MAX_PATH_LENGTH:])).strip()
+        routes.setdefault((path, rule.target), Route(rule.target, path, rule.weight))
+    return tuple(routes.values())

@@ -1,0 +1,171 @@
+"""Decides which components of a file are on the path of requests, who calls whom, and where requests enter."""
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from simulator.engine.words import N_
+from simulator.importers.compose.composition import Component, Composition, Exposure, Link
+from simulator.importers.compose.guesses import Callees, add_guesses
+from simulator.importers.diagram.bounds import check_components
+from simulator.scenarios.mistake import Mistake
+
+_DATABASE_PROXY = re.compile(r"pgbouncer|pgpool|pgcat|proxysql|mysql-?router|mcrouter|twemproxy|sql-proxy", re.I)
+_TASK_BROKER = re.compile(r"redis|valkey|keydb|dragonfly", re.I)
+_SERVERS = ("service", "proxy")
+
+
+class Topology:
+    """The call graph of a Composition. It has no cycle.
+
+    components: those in the diagram, by name.
+    callees: the components that each one calls; for a queue, its consumers.
+    entries: the components that clients call.
+    jobs, omitted: the names of jobs, and of everything else that is not in the diagram.
+    brokers: caches that are used as task queues.
+    guessed_links: calls that the file does not state.
+    cyclic_links: calls that were dropped because they would close a cycle.
+    """
+
+    def __init__(self, composition: Composition):
+        self.components = {component.name: replace(component, kind="proxy") if is_http_cache(component) else component
+                           for component in composition.components if not _is_omitted(component)}
+        check_components(len(self.components))
+        self.jobs = [component.name for component in composition.components if component.role == "job"]
+        self.omitted = [component.name for component in composition.components
+                        if component.name not in self.components and component.role != "job"]
+        self.callees = self._stated(composition.links)
+        guesses = add_guesses(self.components, self.callees)
+        self.brokers = self._find_brokers()
+        consumers = {name: self._detach_consumers(name) for name, component in self.components.items() if component.kind == "queue"}
+        self.callees |= consumers
+        self._consumers = {name for names in consumers.values() for name in names}
+        self.cyclic_links = self._cut_cycles({(link.source, link.target) for link in composition.links if link.is_call})
+        self.guessed_links = [(source, target) for source, target in guesses if target in self.callees[source]]
+        self.entries = self._entries()
+
+    def callers(self, name: str) -> list[str]:
+        """The components that call `name`."""
+        return [caller for caller, targets in self.callees.items() if name in targets]
+
+    def reachable(self, starts: Iterable[str]) -> set[str]:
+        """`starts` and everything that they call, directly or not."""
+        return _reachable(starts, self.callees)
+
+    def is_database_proxy(self, name: str) -> bool:
+        """Whether the component is a connection pool or load balancer for databases, such as PgBouncer."""
+        component, targets = self.components[name], self.callees[name]
+        program = f"{name} {component.image}"
+        fronts_databases = "haproxy" in program and bool(targets) and all(self.components[target].kind == "store" for target in targets)
+        return component.kind == "proxy" and (fronts_databases or _DATABASE_PROXY.search(program) is not None)
+
+    def _stated(self, links: tuple[Link, ...]) -> Callees:
+        """The calls that the file states. Whoever waits for a job inherits the job's dependencies."""
+        of_jobs: Callees = {name: [] for name in self.jobs}
+        for link in links:
+            if link.source in of_jobs:
+                of_jobs[link.source].append(link.target)
+        inherited = {name: _reachable([name], of_jobs) for name in self.jobs}
+        found: dict[str, set[str]] = {name: set() for name in self.components}
+        for link in links:
+            if link.source in found:
+                found[link.source].update(self._called(link, inherited.get(link.target, {link.target})))
+        callees: Callees = {}
+        for name, component in self.components.items():
+            targets = {route.target for route in component.routes} or found[name]
+            callees[name] = [target for target in self.components if target in targets and target != name and component.kind in _SERVERS]
+            if component.kind == "proxy":  # a gateway's own database is not one of its backends
+                callees[name] = [target for target in callees[name] if self.components[target].kind in _SERVERS] or callees[name]
+        return callees
+
+    def _called(self, link: Link, targets: set[str]) -> Iterator[str]:
+        """The targets that the link's source calls. Starting after a worker, or after the reverse proxy, is no call."""
+        for name in targets & self.components.keys():
+            target = self.components[name]
+            is_edge = target.kind == "proxy" and target.exposure == Exposure.PUBLIC and self.components[link.source].kind == "service"
+            is_edge = is_edge and not _DATABASE_PROXY.search(f"{name} {target.image}")
+            if link.is_call or "networks" in link.evidence or not (is_edge or (target.role == "worker" and not target.exposure)):
+                yield name
+
+    def _find_brokers(self) -> list[str]:
+        """Turn Redis into a queue if it is all that connects a worker to the services."""
+        brokers = []
+        for name, component in self.components.items():
+            if component.kind == "cache" and _TASK_BROKER.search(f"{name} {component.image}") and not re.search("cache|session", name):
+                callers = [self.components[caller] for caller in self.callers(name)]
+                idle = [caller for caller in callers if caller.role == "worker" and not self.callers(caller.name)
+                        and all(self.components[target].kind != "queue" for target in self.callees[caller.name])]
+                if idle and any(caller.role != "worker" for caller in callers):
+                    self.components[name] = replace(component, kind="queue")
+                    brokers.append(name)
+        return brokers
+
+    def _detach_consumers(self, queue: str) -> list[str]:
+        """Identify the consumers of a queue and remove their calls to it.
+
+        Consumers are the workers among its callers. Failing that, they are the callers that get no requests otherwise, provided that some
+        producer remains.
+        """
+        callers = [self.components[name] for name in self.callers(queue)]
+        workers = [caller.name for caller in callers if caller.role == "worker"]
+        idle = [caller.name for caller in callers if not self.callers(caller.name) and caller.exposure != Exposure.PUBLIC]
+        if len(workers) == len(callers):
+            workers = [name for name in workers if name in idle]
+        consumers = workers or (idle if len(idle) < len(callers) else [])
+        for name in consumers:
+            self.callees[name].remove(queue)
+        return consumers
+
+    def _cut_cycles(self, addressed: set[tuple[str, str]]) -> list[tuple[str, str]]:
+        """Drop the least certain call of each cycle. A cycle deadlocks or, through a queue, multiplies messages without end."""
+        def doubt(call: tuple[str, str]) -> tuple[bool, ...]:
+            source, target = self.components[call[0]], self.components[call[1]]
+            return (source.kind != "queue" and not source.routes, source.name in self._consumers, source.exposure < target.exposure,
+                    call not in addressed)
+
+        reaches = {name: {name} for name in self.components}
+        cut = []
+        for source, target in sorted(((name, target) for name, targets in self.callees.items() for target in targets), key=doubt):
+            if source in reaches[target]:
+                cut.append((source, target))
+                self.callees[source].remove(target)
+            elif target not in reaches[source]:
+                for reached in reaches.values():
+                    if source in reached:
+                        reached.update(reaches[target])
+        return cut
+
+    def _entries(self) -> list[str]:
+        """The components that publish a port and are not behind a proxy that does. Failing that, those without callers."""
+        candidates = [component for name, component in self.components.items() if component.kind in _SERVERS
+                      and component.role != "external" and name not in self._consumers and not self.is_database_proxy(name)]
+        public = [component for component in candidates if component.exposure == Exposure.PUBLIC]
+        proxied = self.reachable(target for proxy in public if proxy.kind == "proxy" for target in self.callees[proxy.name])
+        called = {target for targets in self.callees.values() for target in targets}
+        roots = [component for component in candidates if component.name not in called]
+        servers = [component for component in roots if component.role != "worker"]
+        entries = ([component for component in public if component.name not in proxied]
+                   or [component for component in servers if component.exposure] or servers or roots)
+        if not entries:
+            raise Mistake("file", N_("The file defines no service that can handle requests."))
+        return [component.name for component in entries]
+
+
+def is_http_cache(component: Component) -> bool:
+    """Whether the component is Varnish, which stands in front of a service instead of beside it."""
+    return "varnish" in (component.image or component.name).lower() and component.kind in ("cache", "proxy")
+
+
+def _is_omitted(component: Component) -> bool:
+    """Whether the service is off the request path or does not start by default."""
+    return component.monitoring or bool(component.profiles) or component.instances < 1 or component.role in ("job", "infrastructure")
+
+
+def _reachable(starts: Iterable[str], callees: Callees) -> set[str]:
+    found = set(starts)
+    pending = list(found)
+    while pending:
+        new = set(callees.get(pending.pop(), ())) - found
+        found |= new
+        pending += new
+    return found

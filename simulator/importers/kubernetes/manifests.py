@@ -1,0 +1,136 @@
+"""Loads Kubernetes objects from YAML or JSON, within the limits of the Compose loader."""
+
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from typing import BinaryIO
+
+from simulator.engine.words import N_
+from simulator.importers.compose.document import parsed
+from simulator.importers.compose.expansion import Budget
+from simulator.importers.diagram.common import Json, name_list, shortened
+from simulator.importers.logs.lines import Limits, decoded
+from simulator.scenarios.mistake import Mistake, Phrase
+
+LIMITS = Limits(max_bytes=1 << 20, max_text_bytes=1 << 20, max_ratio=2000)
+WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "DeploymentConfig", "Rollout", "Pod", "Job",
+             "CronJob")
+_TEMPLATE = re.compile(r"\{\{[^{}\n]{0,200}?(?:\.(?:Values|Release|Chart|Capabilities)\b|\b(?:include|template) \")")
+_NEXT_OBJECT = re.compile(r"^(\}|\{.*\})\s*\n(?=\{)", re.M)
+"""The end of a JSON object that is followed by another, as in the output of kubectl for several objects."""
+
+_EQUIVALENT = dict.fromkeys(("ReplicationController", "DeploymentConfig", "Rollout", "StatefulSet"), "Deployment")
+"""Workloads of these kinds with the same name are alternatives."""
+
+_MAX_NAME_LENGTH = 253
+
+
+@dataclass(frozen=True, eq=False)
+class Manifest:
+    """A Kubernetes object."""
+
+    kind: str
+    namespace: str
+    name: str
+    body: Json
+
+
+def field(value: object, *path: str) -> object:
+    """The value under the keys of `path`, or None."""
+    for key in path:
+        value = value.get(key) if isinstance(value, dict) else None
+    return value
+
+
+def mapping(value: object, *path: str) -> Json:
+    """The mapping under `path`; empty if there is anything else."""
+    found = field(value, *path)
+    return found if isinstance(found, dict) else {}
+
+
+def entries(value: object, *path: str) -> list[Json]:
+    """The mappings in the list under `path`."""
+    found = field(value, *path)
+    return [entry for entry in found if isinstance(entry, dict)] if isinstance(found, list) else []
+
+
+def string(value: object, *path: str) -> str:
+    """The scalar under `path` as text; empty if there is anything else."""
+    found = field(value, *path)
+    return str(found) if isinstance(found, str | int | float) else ""
+
+
+def pod_template(manifest: Manifest) -> Json:
+    """The metadata and spec of a workload's pods."""
+    if manifest.kind == "Pod":
+        return manifest.body
+    return mapping(manifest.body, "spec", *(("jobTemplate", "spec") if manifest.kind == "CronJob" else ()), "template")
+
+
+def text_of(file: BinaryIO) -> str:
+    """The whole file. Raises Mistake for a binary or oversized file."""
+    return "".join(decoded(file, LIMITS, N_("This is not a text file. Upload Kubernetes manifests as YAML or JSON.")))
+
+
+def objects(files: Iterable[tuple[str, str]], budget: Budget, remarks: list[Phrase]) -> list[Manifest]:
+    """The objects in the files. As with kubectl apply, a later definition replaces an earlier one."""
+    found = [manifest for name, text in files for manifest in _of_file(name, text, budget)]
+    patches = {manifest: None for manifest in found if manifest.kind in WORKLOADS and not _has_image(manifest)}
+    kustomized = any(manifest.kind == "Kustomization" for manifest in found)
+    if not any(manifest.kind in WORKLOADS and manifest not in patches for manifest in found):
+        raise Mistake("file", N_("This is a kustomization. Upload the output of kustomize build instead.") if kustomized else
+                      N_("The Kubernetes manifests define no workload with a container image, such as a Deployment."))
+    if kustomized:
+        remarks.append(Phrase(N_("The kustomization was not applied. To include its changes, import the output of kustomize build.")))
+    if patches:
+        remarks.append(Phrase(N_("These definitions name no container image and were ignored: {names}."),
+                              names=name_list(dict.fromkeys(manifest.name for manifest in patches))))
+    # An object without a namespace goes to the one that it is applied to, which is most likely that of the others.
+    stated = Counter(manifest.namespace for manifest in found if manifest.namespace and manifest.kind in (*WORKLOADS, "Service"))
+    default = next(iter(stated)) if len(stated) == 1 else "default"
+    placed = (replace(manifest, namespace=manifest.namespace or default) for manifest in found if manifest not in patches)
+    return list({(_EQUIVALENT.get(manifest.kind, manifest.kind), manifest.namespace, manifest.name): manifest
+                 for manifest in placed}.values())
+
+
+def _has_image(manifest: Manifest) -> bool:
+    return any(string(container, "image") for container in entries(pod_template(manifest), "spec", "containers"))
+
+
+def _of_file(name: str, text: str, budget: Budget) -> list[Manifest]:
+    try:
+        return _of_text(text, budget)
+    except Mistake as error:
+        if not name or error.status == 413:
+            raise
+        raise Mistake("file", Phrase(N_("{place}: {cause}"), place=shortened(name), cause=error.sentence)) from None
+
+
+def _of_text(text: str, budget: Budget) -> list[Manifest]:
+    unrendered = Mistake("file", N_("This is an unrendered Helm template. Upload the output of helm template instead."))
+    try:
+        documents = parsed(_NEXT_OBJECT.sub("\\1\n---\n", text) if text.lstrip().startswith("{") else text, budget)
+    except Mistake as error:
+        if error.status != 413 and _TEMPLATE.search(text):
+            raise unrendered from None
+        raise
+    found = [manifest for document in documents for manifest in _manifests(document)]
+    for manifest in found:  # a quoted placeholder is valid YAML
+        images = [string(container, "image") for container in entries(pod_template(manifest), "spec", "containers")]
+        if any("{{" in value for value in (manifest.name, string(manifest.body, "spec", "replicas"), *images)):
+            raise unrendered
+    return found
+
+
+def _manifests(document: object, implied_kind: str = "") -> Iterator[Manifest]:
+    """The object itself, or those in a list. The API server omits the kind of the items of a DeploymentList."""
+    kind = string(document, "kind") or implied_kind
+    if isinstance(document, list) or kind.endswith("List"):
+        for item in entries(document) or entries(document, "items"):
+            yield from _manifests(item, kind.removesuffix("List"))
+    elif kind and isinstance(document, dict):
+        name = string(document, "metadata", "name") or string(document, "metadata", "generateName").rstrip("-") or kind.lower()
+        if kind == "Service" and string(document, "apiVersion").startswith("serving.knative.dev"):
+            kind = "KnativeService"
+        yield Manifest(kind, string(document, "metadata", "namespace")[:_MAX_NAME_LENGTH], name[:_MAX_NAME_LENGTH], document)

@@ -1,0 +1,111 @@
+"""Finds the workloads among Kubernetes objects, and the main container of each."""
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+from simulator.engine.words import N_
+from simulator.importers.compose.addresses import command_text
+from simulator.importers.compose.composition import Component, Role
+from simulator.importers.compose.roles import role_of
+from simulator.importers.diagram.common import Json
+from simulator.importers.diagram.kinds import is_monitoring, kind_by_name, kind_of
+from simulator.importers.kubernetes.manifests import WORKLOADS, Manifest, entries, field, mapping, pod_template, string
+from simulator.importers.kubernetes.quantities import count, cpus, memory_bytes
+from simulator.scenarios.mistake import Mistake, Phrase
+
+MAX_WORKLOADS = 500
+_SIDECAR = re.compile(r"istio|proxyv2|linkerd|envoy|daprd|cloud-?sql|vault|oauth2|sidecar|reloader|git-sync|agent|busybox|metrics", re.I)
+
+
+@dataclass(frozen=True, eq=False)
+class Workload:
+    """A set of identical pods. `pods` is their number if the manifests list the pods instead of their controller."""
+
+    manifest: Manifest
+    pods: int | None = None
+
+    @cached_property
+    def template(self) -> Json:
+        """The metadata and spec of a pod."""
+        return pod_template(self.manifest)
+
+    @cached_property
+    def containers(self) -> list[Json]:
+        """The main container, followed by its sidecars."""
+        default = string(self.template, "metadata", "annotations", "kubectl.kubernetes.io/default-container")
+
+        def rank(container: Json) -> tuple[bool, ...]:
+            name, image = string(container, "name"), string(container, "image")
+            return (not default or name != default, name != self.manifest.name, is_monitoring(image),
+                    bool(_SIDECAR.search(f"{name} {image.rpartition('/')[2]}")),
+                    kind_of(image) != "service" and name not in self.manifest.name)
+
+        return sorted(entries(self.template, "spec", "containers"), key=rank)
+
+    @property
+    def sidecars(self) -> list[str]:
+        """The names of the other containers, including init containers."""
+        return [string(container, "name") for container in (*self.containers[1:], *entries(self.template, "spec", "initContainers"))]
+
+    @property
+    def has_host_port(self) -> bool:
+        """Whether the main container listens on a port of its node."""
+        return any(port.get("hostPort") for port in entries(self.containers[0], "ports"))
+
+    def component(self, name: str, selected: bool) -> Component:
+        """The workload as a component called `name`. `selected`: a Service selects its pods."""
+        main, manifest = self.containers[0], self.manifest
+        image = string(main, "image")
+        kind = kind_of(image)
+        kind = kind if kind != "service" else kind_by_name(manifest.name)
+        per_node = manifest.kind == "DaemonSet"
+        replicas = self.pods or count(field(manifest.body, *(("status", "desiredNumberScheduled") if per_node else ("spec", "replicas"))))
+        return Component(
+            name, image, kind, 1 if replicas is None else replicas, cpus(field(main, "resources", "limits", "cpu")),
+            memory_bytes(field(main, "resources", "limits", "memory")), (), (),
+            kind == "service" and (is_monitoring(image) or is_monitoring(manifest.name)), self._role(selected),
+            reserved_cpus=cpus(field(main, "resources", "requests", "cpu")), expects_calls=selected,
+            guessed=("instances",) if per_node and replicas is None else ())
+
+    def _role(self, selected: bool) -> Role:
+        manifest, main = self.manifest, self.containers[0]
+        ends = string(self.template, "spec", "restartPolicy") in ("Never", "OnFailure") and not selected
+        if manifest.kind in ("Job", "CronJob") or ends or "helm.sh/hook" in mapping(manifest.body, "metadata", "annotations"):
+            return "job"
+        if manifest.namespace == "kube-system" or (manifest.kind == "DaemonSet" and not selected):
+            return "infrastructure"
+        role = role_of(manifest.name, string(main, "image"), f"{command_text(main.get('command'))} {command_text(main.get('args'))}")
+        return "server" if role == "job" and selected else role
+
+
+def workloads(manifests: Sequence[Manifest]) -> list[Workload]:
+    """The workloads. A ReplicaSet, Job or Pod that belongs to another workload is not one of its own."""
+    candidates = [manifest for manifest in manifests if manifest.kind in WORKLOADS]
+    present = {(manifest.kind, manifest.namespace, manifest.name) for manifest in candidates}
+    found: dict[tuple[str, str, str], Manifest] = {}
+    pods: Counter[tuple[str, str, str]] = Counter()
+    for manifest in candidates:
+        owners = _owners(manifest)
+        if not present.isdisjoint(owners):
+            continue
+        key = manifest.kind, manifest.namespace, manifest.name
+        if manifest.kind == "Pod" and owners:
+            key = owners[-1]
+            pods[key] += 1
+        found.setdefault(key, replace(manifest, name=key[2]))
+    if len(found) > MAX_WORKLOADS:
+        sentence = N_("The manifests define more than {most:,} workloads. Import one namespace at a time.")
+        raise Mistake("file", Phrase(sentence, most=MAX_WORKLOADS), status=413)
+    return [Workload(manifest, pods.get(key)) for key, manifest in found.items()]
+
+
+def _owners(manifest: Manifest) -> list[tuple[str, str, str]]:
+    """The owner and, for the pod of a ReplicaSet, the Deployment that the ReplicaSet is named after."""
+    references = entries(manifest.body, "metadata", "ownerReferences")[:1]
+    owners = [(string(owner, "kind"), manifest.namespace, string(owner, "name")) for owner in references]
+    suffix = "-" + string(manifest.body, "metadata", "labels", "pod-template-hash")
+    return owners + [("Deployment", namespace, name.removesuffix(suffix)) for kind, namespace, name in owners
+                     if kind == "ReplicaSet" and name.endswith(suffix)]
