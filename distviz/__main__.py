@@ -10,6 +10,7 @@ from distviz.version import asks_for_version, version
 COMMANDS = {
     "run": "start all services on http://127.0.0.1:8000/; Ctrl-C stops them",
     "simulate": "run a scenario and print its results",
+    "import": "create a scenario from traces, a Compose file or Kubernetes manifests",
     "hunt": "search seeds for an invariant violation under fault injection",
     "judge": "check a client history against consistency models and isolation levels",
     "keep-alive": "compare serverless keep-alive policies on an invocation log",

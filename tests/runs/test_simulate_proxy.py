@@ -158,9 +158,9 @@ def test_todays_setup_can_be_given_without_a_configuration(files):
 @pytest.mark.quick_rows("conf-as-log", "traces-as-log", "upstream-alone")
 @pytest.mark.parametrize(("arguments", "message"), [
     pytest.param("--recording nginx.conf", "--proxy-config nginx.conf", id="conf-as-log"),
-    pytest.param("--recording traces.json", "a trace export.*/api/recordings/architecture/", id="traces-as-log"),
+    pytest.param("--recording traces.json", "a trace export.*distviz import traces.json", id="traces-as-log"),
     pytest.param("--upstream api", "Add --proxy-config", id="upstream-alone"),
-    ("--recording envoy.yaml", "--proxy-config envoy.yaml"), ("--recording compose.yaml", "a Compose file.*Import a log"),
+    ("--recording envoy.yaml", "--proxy-config envoy.yaml"), ("--recording compose.yaml", "a Compose file.*distviz import compose.yaml"),
     ("--recording scenario.json", "simulate scenario.json"), ("haproxy.cfg", "--proxy-config haproxy.cfg"),
     ("traces.json", "a trace export, not a scenario"), ("requests.csv", "--recording requests.csv"),
     ("--proxy-config requests.csv", "--recording requests.csv"), ("--proxy-config compose.yaml", "a Compose file"),

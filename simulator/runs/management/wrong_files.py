@@ -1,26 +1,28 @@
-"""Recognises a file that was given to the wrong option of `simulate`, and names the right one."""
+"""Recognises a file that was given to the wrong command or option, and names the right one."""
 
+import shlex
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 from django.core.management.base import CommandError
 
-from simulator.importers import logs, proxies
-from simulator.importers.uploads import kind_of_file
+from simulator.importers import logs
+from simulator.importers.detection import is_proxy_config, kind_of_file
 from simulator.runs import Mistake
 
-_NOUNS = {"log": "a request log", "proxy": "a proxy configuration", "scenario": "a scenario", "traces": "a trace export",
-          "compose": "a Compose file"}
-_IMPORT = ("To turn it into a scenario, start `distviz run` and drop it on Tools > Import a log, or send it to "
-           "POST /api/recordings/architecture/.")
-_RIGHT_WAY = {"log": "Pass it with --recording {name}.", "proxy": "Pass it with --proxy-config {name}.",
-              "scenario": "Pass it without an option: simulate {name}.", "traces": _IMPORT, "compose": _IMPORT}
+_ARCHITECTURES = ("traces", "compose", "kubernetes")
+NOUNS = {"log": "a request log", "proxy": "a proxy configuration", "scenario": "a scenario", "traces": "a trace export",
+         "compose": "a Compose file", "kubernetes": "a Kubernetes manifest",
+         "architecture": "traces, a Compose file or Kubernetes manifests"}
+_RIGHT_WAY = {"log": "Replay it with: distviz simulate --recording {name}", "proxy": "Pass it to: distviz simulate --proxy-config {name}",
+              "scenario": "Run it with: distviz simulate {name}",
+              **dict.fromkeys(_ARCHITECTURES, "Turn it into a scenario with: distviz import {name} -o scenario.json")}
 _HEAD_BYTES = 4096
 
 
 def reject_other_kind(name: str, expected: str) -> None:
-    """Raise CommandError if the file is recognisably of another kind than `expected`: "log", "proxy" or "scenario"."""
+    """Raise CommandError if the file is recognisably of another kind than `expected`: "log", "proxy", "scenario" or "architecture"."""
     _reject(name, _kind(Path(name)), expected)
 
 
@@ -37,8 +39,8 @@ def explain_failure(name: str, expected: str) -> Iterator[None]:
 
 
 def _reject(name: str, kind: str | None, expected: str) -> None:
-    if kind not in (None, expected):
-        raise CommandError(f"{name} looks like {_NOUNS[str(kind)]}, not {_NOUNS[expected]}. {_RIGHT_WAY[str(kind)].format(name=name)}")
+    if kind and kind != expected and not (expected == "architecture" and kind in _ARCHITECTURES):
+        raise CommandError(f"{name} looks like {NOUNS[kind]}, not {NOUNS[expected]}. {_RIGHT_WAY[kind].format(name=shlex.quote(name))}")
 
 
 def _kind(path: Path) -> str | None:
@@ -49,7 +51,7 @@ def _kind(path: Path) -> str | None:
         if head.lstrip(b"\xef\xbb\xbf \t\r\n").startswith(b"{") and (b'"distviz-scenario/' in head or b'"distviz-run/' in head):
             return "scenario"
         file.seek(0)
-        return "proxy" if proxies.product_of(file, path.name) else kind_of_file(file, path.name)
+        return "proxy" if is_proxy_config(file, path.name) else kind_of_file(file, path.name)
 
 
 def _is_log(path: Path) -> bool:

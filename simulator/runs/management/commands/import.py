@@ -1,0 +1,56 @@
+"""Turns traces, a Compose file or Kubernetes manifests into a scenario file, without any service or database."""
+
+import json
+from argparse import ArgumentParser
+from pathlib import Path
+from typing import cast
+
+from django.core.management.base import BaseCommand, CommandError
+
+from simulator.runs import Mistake
+
+_OPTIONS = {"cores": "--cores", "sampling_rate": "--sampling-rate", "rate": "--rate"}
+
+
+class Command(BaseCommand):
+    """The command-line counterpart of POST /api/recordings/architecture/."""
+
+    help = "Create a scenario from traces, a Compose file or Kubernetes manifests. Needs no running server."
+    requires_system_checks = ()
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """See --help."""
+        parser.add_argument("files", nargs="+", metavar="FILE", help=(
+            "Jaeger, Zipkin or OpenTelemetry JSON, a Compose file, or Kubernetes manifests; an archive, a folder or several files; "
+            "- for standard input"))
+        parser.add_argument("-o", "--output", metavar="FILE", help="write the scenario to this file (default: standard output)")
+        parser.add_argument("--force", action="store_true", help="replace the output file if it exists")
+        parser.add_argument("--cores", action="append", default=[], metavar="N|SERVICE=N", help=(
+            "the cores of one service, or of all whose cores the file does not state; repeatable"))
+        parser.add_argument("--sampling-rate", metavar="FRACTION", help="for traces: the fraction of requests traced, e.g. 0.1 or 10%%")
+        parser.add_argument("--rate", type=float, metavar="N", help="for Compose files and manifests: the load in requests per second")
+
+    def handle(self, *args: object, **options: object) -> None:
+        """Write the scenario and print the report, to standard error if the scenario goes to standard output."""
+        from simulator.runs.management.import_inputs import imported  # not for --help: these load every system
+        from simulator.runs.management.import_report import report
+
+        output = None if options["output"] in (None, "-") else Path(str(options["output"]))
+        if output and output.exists() and not options["force"]:
+            raise CommandError(f"{output} already exists. Add --force to replace it.")
+        try:
+            document = imported(cast(list[str], options["files"]), ",".join(cast(list[str], options["cores"])) or None,
+                                cast(str | None, options["sampling_rate"]), cast(float | None, options["rate"]))
+            text = json.dumps(document, indent=1, ensure_ascii=output is None)  # a terminal or a pipe may not be UTF-8
+            if output:
+                with output.open("w" if options["force"] else "x", encoding="utf-8") as file:
+                    file.write(f"{text}\n")
+        except Mistake as error:
+            raise CommandError(f"{_OPTIONS[error.field]}: {error.sentence}" if error.field in _OPTIONS else error.sentence) from None
+        except OSError as error:
+            raise CommandError(f"{error.filename}: {error.strerror}.") from None
+        if output:
+            self.stdout.write(report(document, output))
+        else:
+            self.stdout.write(text)
+            self.stderr.write(report(document, None), style_func=str)

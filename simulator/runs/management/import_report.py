@@ -1,0 +1,61 @@
+"""The report that `import` prints: the components, what was guessed or left out, and the calibration of traces."""
+
+import re
+import shlex
+from collections.abc import Iterator
+from pathlib import Path
+
+from simulator.importers.diagram.common import ImportedScenario
+from simulator.systems.architecture.config import Config
+from simulator.systems.architecture.diagram import Drawn
+from simulator.systems.architecture.wiring import calls, programs, routes_of
+
+_KINDS = {"store": "database", "balancer": "load balancer"}
+_GUESSES = {"endpoints": "times and calls", "work": "times", "read": "times", "write": "times", "arrivals": "rate", "hit_share": "hit rate",
+            "call_mb": "memory per call", "at_once": "concurrency"}
+_SENTENCE_END = re.compile(r"(?<=\.) (?=[A-Z])")
+
+
+def report(document: ImportedScenario, output: Path | None) -> str:
+    """The report on a scenario that was written to `output`."""
+    components = Config.model_validate(document["config"]).parts
+    rows = [("component", "kind", "size", "guessed", "calls"), *map(_row, components)]
+    notes = [f"- {sentence}" for sentence in _SENTENCE_END.split(document["text"]["en"])]
+    sections = [[document["title"]["en"]], list(_table(rows)), notes]
+    if output:
+        sections.append([f"Wrote {output}. Run it with: distviz simulate {shlex.quote(str(output))}"])
+    return "\n\n".join("\n".join(map(_printable, lines)) for lines in sections)
+
+
+def _row(component: Drawn) -> tuple[str, ...]:
+    guessed = ", ".join(dict.fromkeys(_GUESSES.get(option, option) for option in component.guessed))
+    callees = ", ".join(dict.fromkeys(_callees(component)))
+    return component.name, _KINDS.get(component.kind, component.kind), _size(component), guessed, callees
+
+
+def _size(component: Drawn) -> str:
+    if component.kind == "clients":
+        return f"{component.arrivals.rate_per_s:g} requests/s" if component.arrivals.law == "poisson" else ""
+    if component.kind == "queue" or component.kind == "function":
+        return ""
+    return f"{component.instances} x {component.cores * (component.speed if component.kind == 'service' else 1):g} CPU"
+
+
+def _callees(component: Drawn) -> Iterator[str]:
+    if component.kind == "clients":
+        yield from (request.part for request in component.asks)
+    yield from (route.target for route in routes_of(component))
+    for _endpoint, _path, steps in programs(component):
+        for call in calls(steps):
+            yield from filter(None, (getattr(call, "cache", ""), call.part))
+
+
+def _table(rows: list[tuple[str, ...]]) -> Iterator[str]:
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    for row in rows:
+        yield "  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip()
+
+
+def _printable(line: str) -> str:
+    """Names from a file must not control the terminal."""
+    return "".join(character if character.isprintable() else " " for character in line)
