@@ -56,34 +56,34 @@ N = r"[\d,.]+"
 CASES = {
     "hung database": (
         diagram(20, 50, [service("app", CALL_DB), DB], (5, "pause", "db-0")), 15, "failed",
-        rf"Outage: no request has succeeded for {N} s; {N} requests are queued at db; db-0 is paused\."),
+        rf"Outage: no request has succeeded for {N} s\. db-0 is paused; {N} requests are queued at db\."),
     "dead letters": (
         diagram(10, 50, [JOBS, service("worker", work(4), errors=1)]), 8, "failed",
-        rf"Dead letters: {N} messages from jobs have been dead-lettered; calls fail at worker\."),
+        rf"Dead letters: {N} messages from jobs have been dead-lettered\. Calls fail at worker\."),
     "database behind threads": (
         diagram(20, 100, [service("app", work(1), CALL_DB, threads=10, cores=4), DB | {"cores": 1, "read": work(15)["time"]}]),
         18, "failed",
-        rf"Overload: db is saturated; {N} requests are queued at app, whose threads are blocked on downstream calls\."),
+        rf"Overload: {N} requests are queued at app\. The bottleneck is db: demand {N} req/s, capacity {N} req/s\."),
     "slow worker": (
         diagram(20, 50, [JOBS, service("worker", work(40))]), 18, "failed",
-        rf"Overload: worker is saturated; {N} messages are queued in jobs\."),
+        rf"Overload: {N} messages are queued in jobs\. The bottleneck is worker: demand {N} req/s, capacity {N} req/s\."),
     "slow dependency": (
         TIMING_OUT, 8, "failed",
-        rf"Outage: no request has succeeded yet; {N} requests are queued at app; ext is too slow, so calls time out\."),
+        rf"Outage: no request has succeeded yet\. ext is too slow, so calls time out; {N} requests are queued at app\."),
     "worker down": (
-        diagram(20, 50, [JOBS, service("worker", work(4))], (2, "crash", "worker-0")), 15, "failed", r".*; worker-0 is down\."),
+        diagram(20, 50, [JOBS, service("worker", work(4))], (2, "crash", "worker-0")), 15, "failed", r".*\. worker-0 is down\."),
     "function at its limit": (
         diagram(10, 100, [FUNCTION]), 8, "failed",
-        rf"Partial outage: {N} of {N} requests failed in the last 1 s; resize is at its concurrency limit and is throttling calls\."),
+        rf"Partial outage: {N} % of requests fail\. resize is at its concurrency limit and is throttling calls\."),
     "errors": (
         diagram(10, 100, [service("app", work(1), errors=0.2)]), 8, "unknown",
-        rf"Degraded: {N} of {N} requests failed in the last 1 s; calls fail at app\."),
+        rf"Degraded: {N} % of requests fail\. Calls fail at app\."),
     "lost requests": (
         diagram(20, 50, [service("app", work(1))], (1, "lose", "users-0->app-0", {"share": 0.3})), 18, "failed",
-        rf"Growing backlog: {N} requests to app are hanging; 1 link is slow or lossy\."),
+        rf"Growing backlog: {N} requests to app are hanging\. 1 link is slow or lossy\."),
     "slow link": (
         diagram(20, 50, [service("app", work(1))], (2, "delay_link", "users-0->app-0", {"ms": 3000})), 18, "unknown",
-        rf"Degraded: {N} requests are waiting for a response; 1 link is slow or lossy\."),
+        rf"Degraded: {N} requests are waiting for a response\. 1 link is slow or lossy\."),
     "rare errors": (diagram(10, 500, [service("app", work(0.1), errors=0.0003)]), 9, "ok", "Healthy: .*"),
     "idle": (diagram(10, 0.01, [service("app", work(1))]), 9, "ok", r"Healthy: no invariant violated\."),
     "dead servers": (
@@ -149,11 +149,12 @@ CASES = {
         r"the uplink of cloud-0 is down.*"),
     "retry storm": (
         "architecture-retry-storm", 35, "failed",
-        rf"Outage: no request has succeeded for {N} s; checkout is saturated, with {N} requests queued\."),
+        rf"Outage: no request has succeeded for {N} s\. The bottleneck is checkout: demand {N} req/s, capacity {N} req/s; "
+        rf"{N} requests are queued at checkout\."),
     "SYN flood": (
         "architecture-half-open", 40, "failed",
-        rf"Outage: no customer request has succeeded for {N} s; the SYN backlog of front door is full \(25\d of 256\)\."),
+        rf"Outage: no customer request has succeeded for {N} s\. A SYN flood fills the backlog of front_door \(25\d of 256\)\."),
     "rush on functions": (
-        "architecture-cold-starts", 26, "unknown", rf"Degraded: {N} of {N} requests failed in the last 2 s; thumbnails .*throttl.*"),
+        "architecture-cold-starts", 26, "unknown", rf"Degraded: {N} % of requests fail\. thumbnails .*throttl.*"),
 }
 """By name: (a built-in scenario or a document, time in s, tone, pattern of the whole line)."""

@@ -102,10 +102,14 @@ class Reader:
             samples, levels = segment["tables"]["samples"], segment["tables"].get("levels")
             row = int((samples["t_ns"] <= t_ns).sum()) - 1
             if row >= 0:
-                queued = Counter()
+                queued, for_thread = Counter(), Counter()
                 for place, node in enumerate(nodes if levels else []):
                     where = node["role"] if node["kind"] != "clients" else None if node["role"] not in self.hostile else "(attackers)"
                     queued[where] += sum(int(levels[name][row * len(nodes) + place]) for name in ("waiting", "outside"))
+                    for_thread[where] += int(levels["outside"][row * len(nodes) + place])
+                for part in self.config.get("parts", []):  # where a backlog has a limit, that queue is the one that is reported
+                    if for_thread[part["name"]] and (part.get("backlog") or part.get("memory_mb")):
+                        queued[part["name"]] = for_thread[part["name"]]
                 return {name: float(column[row]) for name, column in samples.items()}, queued
         return {}, {}
 
@@ -215,6 +219,14 @@ def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], in
         last_ns = max(row[0] for row in reader.ended if row[1] and row[0] <= now.t_ns)
         return abs(now.t_ns - last_ns - span_ns(value, unit)) <= 0.006 * span_ns(value, unit)
 
+    def last_window():
+        """An architecture's figures are those of a round window of at most a twentieth of the run, up to the last sample."""
+        window_ns = max(seconds * S for seconds in (1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600) if seconds * S <= reader.long_ns)
+        return *reader.counts(now.t_ns - window_ns, now.t_ns), min(window_ns, now.gauges["t_ns"]) / S
+
+    def rounds_to(text, value):
+        return abs(float(text.replace(",", "")) - value) <= 0.5001 / 10 ** len(text.partition(".")[2])
+
     def are(names, state):
         return all(now.nodes[name]["state"] == state for name in re.findall(r"\w+-\d+", names))
 
@@ -222,21 +234,22 @@ def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], in
         rf"([\d,]+) of ([\d,]+) (?:customer )?\w+ (?:failed|aborted)[a-z ]* in the last {TIME}":
             lambda failed, both, *time: recent(*time) == (count(both) - count(failed), count(failed)),
         rf"([\d,]+) (?:customer )?\w+ (?:succeeded|committed) in the last {TIME}": lambda ok, *time: recent(*time)[0] == count(ok),
+        r"^([\d.]+) % of (?:user )?requests fail$": lambda share: rounds_to(share, 100 * last_window()[1] / sum(last_window()[:2])),
+        r"^([\d,.]+) req/s succeed": lambda rate: rounds_to(rate, last_window()[0] / last_window()[2]),
         rf"(?:has succeeded|seen a commit|been acknowledged) for {TIME}": silent_for,
         r"(succeeded|a commit|acknowledged) yet": lambda _verb: reader.counts(-1, now.t_ns)[0] == 0,
         rf"been pending for (?:up to )?{TIME}": lambda *time: abs(span_ns(*time) / reader.oldest_pending_ns(now.t_ns) - 1) <= 0.006,
         r"^(?!the uplinks? of ).*?((?:\w+-\d+(?:, | and )?)+) (?:is|are) (down|paused)": are,
         r"(\d+) nodes are down$": lambda many: count(many) == sum(node["state"] == "down" for node in now.nodes.values()),
         r"(\w+-\d+) is the leader": lambda name: now.nodes[name].get("standing", now.nodes[name].get("phase")) in ("leader", "leading"),
-        r"([\d,]+) \w+ are queued (?:at|in) ([a-z ]+)(?:,|$)": lambda many, at: now.queued[at.replace(" ", "_")] == count(many),
-        r"([a-z][a-z ]*) is saturated, with ([\d,]+) requests": lambda at, many: now.queued[at.replace(" ", "_")] == count(many),
+        r"([\d,]+) \w+ are queued (?:at|in) ([a-z][\w -]*)$": lambda many, at: now.queued[at] == count(many),
         r"^([\d,]+) messages? from .* dead-lettered": lambda many: now.gauges["dead_letters"] == count(many),
         r"([\d,]+) requests are waiting for a response": lambda many: now.queued[None] == count(many),
         r"(a network partition)": lambda _words: bool(now.cut),
         r"accuracy is (\d+) % after round (\d+)":
             lambda share, number: abs(100 * now.of("server")[0]["curve"][int(number)]["accuracy"] - int(share)) <= 0.5,
     }
-    clauses = words.partition(": ")[2].removesuffix(".").split("; ")
+    clauses = re.split(r"; |\. ", words.partition(": ")[2].removesuffix("."))
     found = [(clause, check(*match.groups())) for clause in clauses for pattern, check in checks.items()
              if (match := re.search(pattern, clause))]
     return [clause for clause, true in found if not true], len(found)

@@ -91,13 +91,14 @@ def older(run: Recorded) -> Recorded:
     segments = [msgpack.unpackb(zlib.decompress(payload)) for payload in run.payloads]
     for segment in segments:
         segment["tables"] |= {table: {name: segment["tables"][table][name] for name in names} for table, names in kept.items()}
+        del segment["tables"]["figures"], segment["tables"]["failures"], segment["meta"]["figures"]
     return Recorded(run.run, [zlib.compress(msgpack.packb(segment)) for segment in segments])
 
 
 @pytest.mark.quick_rows("dead letters")
 @pytest.mark.parametrize(("name", "said"), [
-    ("dead letters", "Dead letters: at least "), ("database behind threads", "Overload: db is saturated; "),
-    ("SYN flood", "the SYN backlog of front door is full"), ("function at its limit", "resize is throttling calls")],
+    ("dead letters", "Dead letters: at least "), ("database behind threads", "The bottleneck is db."),
+    ("SYN flood", "A SYN flood fills the backlog of front_door"), ("function at its limit", "resize is throttling calls")],
     ids=["dead letters", "database behind threads", "SYN flood", "function at its limit"])
 def test_status_is_correct_for_older_engine_run(page, site, name, said):
     document, at_s, tone, _pattern = CASES[name]

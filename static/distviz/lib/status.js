@@ -20,7 +20,7 @@ export function named(nodes) {
   return nodes.length > MAX_NAMED ? t("{count} nodes", { count: number(nodes.length) }) : listed(nodes.map(({ id }) => id));
 }
 
-/** Combines findings into {level, tone, label, facts, words, next, remedy}. Falsy entries are skipped, and the first of equally severe
+/** Combines findings into {level, tone, label, clauses, facts, words, next, remedy}. Falsy entries are skipped, and the first of equally severe
  *  ones leads. One cause is always named; healthy findings appear only if nothing has failed. */
 export function statusOf(findings) {
   const sorted = findings.filter(Boolean).sort((a, b) => b.level - a.level);
@@ -28,9 +28,10 @@ export function statusOf(findings) {
   const causes = sorted.filter(({ isCause }) => isCause);
   const symptoms = sorted.filter((item) => !item.isCause && item.level > HEALTHY).slice(0, MAX_FACTS - 1);
   const good = level > DEGRADED ? [] : sorted.filter((item) => item.level === HEALTHY && !(level && item.ifHealthy));
-  const facts = [...symptoms, ...causes, ...good].slice(0, MAX_FACTS).sort((a, b) => b.level - a.level).map(({ fact }) => fact).join(t("; "));
+  const clauses = [...symptoms, ...causes, ...good].slice(0, MAX_FACTS).sort((a, b) => b.level - a.level).map(({ fact }) => fact);
+  const facts = clauses.join(t("; "));
   const label = own ?? [t("Healthy"), t("Degraded"), t("Partial outage"), t("Outage"), t("Invariant violated")][level];
-  return { level, tone: TONES[level], label, facts, words: t("{label}: {facts}.", { label, facts }), next, remedy: sorted.find((item) => item.remedy)?.remedy };
+  return { level, tone: TONES[level], label, clauses, facts, words: t("{label}: {facts}.", { label, facts }), next, remedy: sorted.find((item) => item.remedy)?.remedy };
 }
 
 /** Joins sentences, skipping empty ones. */

@@ -29,7 +29,8 @@
 // Time
 //   log(store, system)            rows [{at_ns, kind, words, target, event}]; logKinds(): their kinds, for a filter
 //   stepFrom(store, t_ns, way)    the time of the next (1) or previous (-1) event, or null
-//   keyMeasure(store, system)     {name: of the column of samples that matters most, title, read(frame), say(value)}
+//   keyMeasure(store, system)     {name: of the column of samples that matters most, title, read(frame, store), say(value),
+//                                 objective: optionally {value, title} of a threshold}
 //   bands(store), bandColours(theme), density(store, bins), flags(store, system)   for the scrubber
 //   anomalies                     what clients saw that was wrong, as flags on the scrubber (history/anomalies.js), or null
 // Numbers

@@ -17,7 +17,7 @@ export function KeyValue({ desk }) {
   desk.readout.value;
   for (const { store } of lanes) store.revision.value;
   const { title, say, read } = desk.kernel.keyMeasure(lanes[0].store, desk.system);
-  const values = desk.frames().map((frame) => say(frame && read(frame)));
+  const values = desk.frames().map((frame, lane) => say(frame && read(frame, lanes[lane].store)));
   return html`<p class="transport-key" id="transport-key" title=${t("Metric shown on the timeline: {title}", { title })}>
     <span>${title}</span> ${values.map((value, lane) => html`<b key=${lane} title=${lanes.length > 1 ? lanes[lane].title : undefined}>
       ${lanes.length > 1 && html`<i class=${`lane-swatch lane-${lane + 1}`} aria-hidden="true"></i>`}${value}</b>`)}</p>`;
@@ -25,9 +25,9 @@ export function KeyValue({ desk }) {
 
 /** Draws the metric of each lane between `top` and `foot`. `x(t_ns)` maps time to pixels. One scale serves all lanes and the whole run. */
 export function drawKey(context, lanes, x, [top, foot], theme, { kernel, system, span }) {
-  const { name } = kernel.keyMeasure(lanes[0].store, system);
+  const { name, objective } = kernel.keyMeasure(lanes[0].store, system);
   const courses = lanes.map(({ store }) => courseOf(store, name));
-  const maximum = courses.reduce((found, { values }) => values.reduce((larger, value) => (value > larger ? value : larger), found), 1e-9);
+  const maximum = courses.reduce((found, { values }) => values.reduce((larger, value) => (value > larger ? value : larger), found), objective?.value ?? 1e-9);
   const y = (value) => foot - 1 - (HEADROOM * (foot - top) * value) / maximum;
   courses.forEach((course, lane) => {
     const steps = stepsOf(course, span.peek(), x, y);
@@ -35,6 +35,24 @@ export function drawKey(context, lanes, x, [top, foot], theme, { kernel, system,
     if (lanes.length === 1) fill(context, steps, foot, colour);
     line(context, steps, colour);
   });
+  if (objective) threshold(context, objective.title, [x(span.peek().from_ns), x(span.peek().until_ns)], y(objective.value), top, theme);
+}
+
+/** A dashed line at height `y`, with its title above it, or below where there is no room. */
+function threshold(context, title, [from, until], y, top, theme) {
+  context.save();
+  context.strokeStyle = context.fillStyle = theme.ink3;
+  context.lineWidth = 1;
+  context.setLineDash([4, 3]);
+  context.beginPath();
+  context.moveTo(from, y);
+  context.lineTo(until, y);
+  context.stroke();
+  context.font = `11px ${theme.font}`;
+  context.textAlign = "left";
+  context.textBaseline = "middle";
+  context.fillText(title, from + 6, y - top >= 14 ? y - 7 : y + 8);
+  context.restore();
 }
 
 /** [[from x, until x, y], ...] for the visible samples, each extending to the next. Unknown values are skipped. */

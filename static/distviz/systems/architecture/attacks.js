@@ -55,7 +55,7 @@ function exhausted(row, component, { rate, attack_rate, rejected, utilisation, t
 /** The threats of a diagram's options. `links`: their readings. One is active while the calls that it attacks are made. */
 export function threatsAt(config, links, at_ns) {
   const { forged, changed, replayed, lying, stolen } = config?.threats ?? {};
-  const isUsed = (fits) => links.some((link) => fits(link) && (link.rate === null || link.rate + link.attack_rate > 0));
+  const isUsed = (fits) => links.some((link) => fits(link) && (link.rate === null ? at_ns > 0 : link.rate + link.attack_rate > 0));
   const onLinks = Object.entries({ spoofing: forged, tampering: changed, replay: replayed }).filter(([, threat]) => threat?.source && threat.target && threat.share > 0)
     .map(([type, { source, target }]) => ({ type, link: { source, target }, component: null, active: isUsed((link) => link.source === source && link.target === target) }));
   return [

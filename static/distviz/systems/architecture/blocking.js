@@ -40,8 +40,9 @@ function blockedOn(row, component, readings, bottleneck, leading) {
   const open = (link) => row.count("link_open", link.index);
   const used = threads?.used ?? pool?.busy ?? 0;
   const isFull = used > 0 && row.value("pool_utilisation", index) >= FULL;
+  const isDeadlocked = () => stalled && readings.get(bottleneck.name).stalled && callersOf(component).has(bottleneck);
   const waiting = total(outgoing.filter(({ target }) => leading.has(target) && (target.kind !== "queue" || target === bottleneck)), open);
-  if (component !== bottleneck && (isFull || stalled) && waiting > 0 && waiting >= BLOCKED * used && !(stalled && callersOf(component).has(bottleneck))) return bottleneck.name;
+  if (component !== bottleneck && (isFull || stalled) && waiting > 0 && waiting >= BLOCKED * used && !isDeadlocked()) return bottleneck.name;
   const [longest] = stalled ? outgoing.filter((link) => open(link) > 0 && readings.get(link.target.name).stalled).sort((a, b) => open(b) - open(a)) : [];
   return longest?.target.name ?? null;
 }

@@ -1,22 +1,21 @@
-// Finds an architecture's bottleneck at a given time, and the queue in front of it.
+// The findings of the status line about an architecture's bottleneck, its queues, and attacks on its resources.
 
-import { number } from "../../lib/format.js";
+import { number, three } from "../../lib/format.js";
 import { DEGRADED, FAILED, cause, finding } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { lastSample } from "../../trace/gauges.js";
 import { latched, sampled, switched, windowOf } from "../../trace/progress.js";
+import { RESOURCES } from "./blocking.js";
 
-/** The values of the column `bottleneck_resource`. */
-const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight", "slow", "errors", "network"];
 /** Causes that are not a lack of capacity. */
 const FAILING = ["slow", "errors", "network"];
 const LONG = 20; // queued requests, and at least three for each core
 const BUSY = 0.9;
-/** Linux drops a half-open connection after this many seconds. A gateway with this timeout models the SYN backlog. */
-const SYN_TIMEOUT_S = 63;
+/** The share of a function's calls from which its throttling is worth a clause of its own. */
+const THROTTLED = 0.01;
 
-/** A component's display name. */
-export const displayName = (name) => name.replaceAll("_", " ");
+/** A rate as the status line shows it: 0.25, 12.5, 1,200. */
+export const rateText = (rate) => (rate >= 10 ? number(rate) : three(rate));
 
 /** [{name, kind, asks, places: instance indices, cores}] in diagram order. */
 export function componentsOf(nodes) {
@@ -56,64 +55,78 @@ function saturatedAt(store, t_ns, components, queue) {
   return component ? { component, resource: "cores", refused: 0, queuedAt: queue.at } : null;
 }
 
-/** The findings about queues and limits. `failing`: whether clients' requests fail. */
-export function bottleneckFindings({ frame: { t_ns, nodes }, run, store }, failing) {
+/** {backlog: the finding about a long queue, or null; limits: the causes}. `failing`: whether clients' requests fail. */
+export function bottleneckFindings({ frame: { t_ns, nodes }, store }, readings, failing) {
   const components = componentsOf(nodes);
   const queue = longestQueue(lastSample(store, t_ns), components);
-  if (!queue) return [];
+  if (!queue) return { backlog: null, limits: [] };
   const saturated = saturatedAt(store, t_ns, components, queue);
   const window_ns = windowOf(store);
   const depth = (at_ns) => longestQueue(lastSample(store, at_ns), components).depth;
   const long = queue.count > 0 && (queue.depth >= 3 || latched(store, t_ns, (at_ns) => switched(Math.min(depth(at_ns), depth(at_ns - window_ns / 2)) >= 1 || depth(at_ns) >= 3, depth(at_ns) < 0.4)));
-  const full = failing && fullGateway(nodes, run);
-  const named = FAILING.includes(saturated?.resource) && (failing || long);
-  const refusing = failing && saturated?.refused > 0 && !(long && saturated.resource === "cores"); // reported as a backlog instead
-  return [full || ((named || refusing) && limit(saturated)), long && backlog(store, t_ns, queue, saturated, depth)];
+  const [attacked] = failing || long ? [...readings.components].filter(([, { exhausted }]) => exhausted?.full) : [];
+  const named = saturated && (failing || long) && saturated.component.name !== attacked?.[0] && limit(saturated, readings, failing);
+  const throttled = failing ? [...readings.components].filter(([name, reading]) => isThrottled(reading) && !(named && name === saturated.component.name)) : [];
+  return {
+    backlog: long ? backlog(store, t_ns, queue.at, readings, saturated, depth) : null,
+    limits: [attacked && attack(...attacked), named, throttled.length > 0 && t("{component} is throttling calls", { component: throttled[0][0] })].filter(Boolean).map((fact) => cause(fact)),
+  };
 }
 
+const isThrottled = ({ kind, rate, rejected }) => kind === "function" && rejected > 0 && rejected >= THROTTLED * rate;
+
 /** A long queue. It counts as an overload from when it grows until it drains. */
-function backlog(store, t_ns, { at, count }, saturated, depth) {
+function backlog(store, t_ns, at, readings, saturated, depth) {
   const growing = latched(store, t_ns, (at_ns) => {
     const [now, before, earlier, earliest] = [0, 1, 2, 3].map((windows) => sampled(store, "waiting", at_ns - windows * windowOf(store)) || 0);
     const draining = now < 0.6 * earlier || (now < before && before < earlier && earlier < earliest);
     return switched(depth(at_ns) >= 3 && now > before && before > earlier && now > 1.1 * earliest, depth(at_ns) < 1.5 || draining);
   });
   const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down", ...FAILING].includes(saturated.resource);
-  const values = { count: number(count), at: displayName(at.name), component: saturated && displayName(saturated.component.name) };
-  const queued = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} is hanging", "{count} requests to {at} are hanging", count, values)
+  const count = readings.components.get(at.name).queued;
+  const values = { count: number(count), at: at.name };
+  const fact = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} is hanging", "{count} requests to {at} are hanging", count, values)
     : at.kind === "queue" ? tn("{count} message is queued in {at}", "{count} messages are queued in {at}", count, values)
     : tn("{count} request is queued at {at}", "{count} requests are queued at {at}", count, values);
-  const fact = !working ? queued
-    : saturated.component === at && at.kind !== "queue" ? tn("{at} is saturated, with {count} request queued", "{at} is saturated, with {count} requests queued", count, values)
-      : [t("{component} is saturated", values), at.kind === "service" ? t("{queued}, whose threads are blocked on downstream calls", { queued }) : queued].join(t("; "));
-  return finding(growing ? FAILED : DEGRADED, fact, { isCause: true, label: growing ? (working ? t("Overload") : t("Growing backlog")) : undefined });
+  return finding(growing ? FAILED : DEGRADED, fact, { label: growing ? (working ? t("Overload") : t("Growing backlog")) : undefined });
 }
 
-function limit({ component, resource }) {
-  const values = { component: displayName(component.name) };
+/** The clause about the bottleneck; none for a fault, which has its own. */
+function limit({ component: { name }, resource, refused }, { bottleneck }, failing) {
+  const isKnown = bottleneck?.component === name && bottleneck.capacity !== null;
+  const values = { component: name, demand: isKnown && rateText(bottleneck.demand), capacity: isKnown && rateText(bottleneck.capacity) };
+  const short = (what) => (isKnown ? t("the bottleneck is {component}: demand {demand} req/s, capacity {capacity} req/s", { ...values, component: what })
+    : t("the bottleneck is {component}", { component: what }));
+  const refusing = failing && refused > 0;
   const facts = {
-    concurrency: () => t("{component} is at its concurrency limit and is throttling calls", values),
-    account: () => t("the account concurrency limit has been reached, with {component} using the largest share, and invocations are being throttled", values),
-    scaling: () => t("{component} cannot scale fast enough and is throttling invocations", values),
-    rate_limit: () => t("{component} has hit a rate limit and is throttling calls", values),
-    connections: () => t("{component} is out of connections and is rejecting calls", values),
-    threads: () => t("{component} is out of threads and is rejecting calls", values),
-    memory: () => t("{component} is out of memory and is rejecting calls", values),
+    cores: () => short(name),
+    threads: () => short(t("the thread pool of {component}", values)),
+    connections: () => short(t("the connection limit of {component}", values)),
+    memory: () => short(t("the memory of {component}", values)),
+    deliveries: () => short(t("the delivery concurrency of {component}", values)),
+    concurrency: () => (refusing ? t("{component} is at its concurrency limit and is throttling calls", values) : short(t("the concurrency limit of {component}", values))),
+    account: () => (refusing ? t("the account concurrency limit has been reached, with {component} using the largest share, and invocations are being throttled", values) : short(name)),
+    scaling: () => (refusing ? t("{component} cannot scale fast enough and is throttling invocations", values) : short(name)),
+    rate_limit: () => (refusing ? t("{component} has hit a rate limit and is throttling calls", values) : short(name)),
     streams: () => t("{component} is at its stream limit and is rejecting calls", values),
+    single_flight: () => short(name),
     slow: () => t("{component} is too slow, so calls time out", values),
     network: () => t("calls are timing out because of network delay to {component}", values),
     errors: () => t("calls fail at {component}", values),
-    cores: () => t("{component} is saturated and is rejecting calls", values),
   };
-  return resource in facts && cause(facts[resource]());
+  return facts[resource]?.();
 }
 
-function fullGateway(nodes, { config }) {
-  const full = nodes.find(({ state, fields }) => fields.kind === "gateway" && state === "up" && fields.taken >= BUSY * fields.threads);
-  if (!full) return null;
-  const { header_s, cookies } = config.parts.find(({ name }) => name === full.role);
-  const values = { component: displayName(full.role), count: number(full.fields.taken), all: number(full.fields.threads) };
-  if (cookies) return null;
-  return cause(header_s === SYN_TIMEOUT_S && config.parts.some(({ stalls }) => stalls) ? t("the SYN backlog of {component} is full ({count} of {all})", values)
-    : t("{component} is out of connections ({count} of {all} in use)", values));
+function attack(component, { exhausted: { type, resource, limit: all }, threads }) {
+  const names = {
+    syn_flood: t("a SYN flood"), slowloris: t("a Slowloris attack"), rapid_reset: t("an HTTP/2 Rapid Reset attack"),
+    credential_stuffing: t("credential stuffing"), flood: t("attack traffic"),
+  };
+  const values = { attack: names[type], component, count: number(threads?.used), all: number(all) };
+  return {
+    syn_backlog: () => t("{attack} fills the backlog of {component} ({count} of {all})", values),
+    connections: () => t("{attack} exhausts the connections of {component} ({count} of {all})", values),
+    threads: () => t("{attack} exhausts the threads of {component} ({count} of {all})", values),
+    cpu: () => t("{attack} saturates the CPU of {component}", values),
+  }[resource]();
 }

@@ -57,7 +57,7 @@ const over = (links, read, name) => total(links, ({ index }) => read(name, index
 function serverTraffic(row, { incoming }) {
   const rate = (name) => (row.window_ns ? over(incoming, row.rate, name) : null);
   return {
-    rate: rate("link_sent"), rejected: rate("link_rejected"), attack_rate: rate("link_attack"), pending: null,
+    rate: rate("link_sent"), rejected: rate("link_rejected"), attack_rate: rate("link_attack"), pending: null, served: null, failed: null,
     errors: ratio(over(incoming, row.count, "link_failed"), over(incoming, row.count, "link_ended")),
   };
 }
@@ -68,7 +68,7 @@ function clientTraffic(row, component) {
   const none = sent === null ? null : 0;
   return {
     rate: hostile ? none : sent, attack_rate: hostile ? sent : none, rejected: none, errors: hostile ? null : ratio(failed, failed + row.count("served", index)),
-    pending: row.count("outstanding", index) ?? levelOf(row, component, "waiting"),
+    pending: row.count("outstanding", index) ?? levelOf(row, component, "waiting"), served: row.rate("served", index), failed: hostile ? none : row.rate("requests_failed", index),
   };
 }
 
@@ -134,6 +134,7 @@ function functionOf(row, component, { rate, attack_rate }) {
     idle: row.count("idle", index) ?? (environments === null ? null : environments - busy), cold_starts: row.count("cold_starts", index),
     cold_per_s: row.rate("cold", index), waited_per_s: row.rate("waited", index), warm_per_s: row.rate("warm", index), throttled_per_s: row.rate("refused", index),
     cost: row.value("cost", index), cost_per_h: row.value("cost_per_h", index), duration_ms,
+    needed_for: rate === null ? null : rate + attack_rate,
     needed: duration_ms === null || rate === null ? null : Math.ceil(((rate + attack_rate) * duration_ms) / 1000 / (part.concurrency ?? 1) - 1e-6),
   };
 }

@@ -13,7 +13,8 @@
 //   cost_per_h,
 //   bottleneck: null | {component, resource, saturated, demand, capacity, queued_at: name | null},     mark it only if `saturated`
 //   components: Map(name -> {                                  in diagram order
-//     kind, rate: of the calls sent to it, p99_ms: of its successful calls, pending (clients): requests without a response,
+//     kind, rate: of the calls sent to it, p99_ms: of its successful calls,
+//     served, failed, pending (clients): the rates of its outcomes, and its requests without a response,
 //     errors,                  the SHARE of its calls that fail, rejections included
 //     rejected,                the RATE of calls that it rejects or throttles itself
 //     attack_rate, utilisation, resource: "cores" | "concurrency" | null, queued, queue_limit, wait_ms,
@@ -23,7 +24,8 @@
 //     latency: null | {mean_ms, queue_ms, work_ms, downstream: [{component, ms}]},
 //     hit_share (cache), backlog, dead_letters (queue),
 //     function: null | {limit, busy, starting, idle, cold_starts, cold_per_s, warm_per_s, throttled_per_s, cost, cost_per_h, needed,
-//       waited_per_s, duration_ms},     busy excludes starting; cold_starts and cost are totals so far; waited: for another call's environment
+//       needed_for: the rate that needs it, duration_ms, waited_per_s},
+//                              busy excludes starting; cold_starts and cost are totals so far; waited: for another call's environment
 //     attack: null | {type: "syn_flood" | "slowloris" | "rapid_reset" | "credential_stuffing" | "flood"},     on hostile clients
 //     exhausted: null | {resource: "syn_backlog" | "connections" | "threads" | "cpu", limit, attacker, users, dropped_share,
 //       dropped_per_s, full, type}     on the component under attack; attacker, users: how much of `limit` each holds

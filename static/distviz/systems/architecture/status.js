@@ -1,23 +1,78 @@
-// The status line of an architecture: failing or hanging requests, dead letters, and the component that causes them.
+// The status line of an architecture: severity and impact, then the cause. Its figures are those of readings.js.
 
-import { number } from "../../lib/format.js";
-import { DEGRADED, FAILED, HEALTHY, cause, finding, named } from "../../lib/status.js";
+import { listed, number, percent, span } from "../../lib/format.js";
+import { DEGRADED, FAILED, HEALTHY, OUTAGE, VIOLATION, cause, finding, named, sentences } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { latched, sampled, switched, windowOf } from "../../trace/progress.js";
-import { componentsOf, bottleneckFindings, displayName } from "./bottleneck.js";
+import { componentsOf, bottleneckFindings, rateText } from "./bottleneck.js";
+import { readingsAt } from "./readings.js";
 
 const SEVERAL = 5;
 /** The share of requests that a load may lose and still count as served. */
 const NEGLIGIBLE = 0.001;
+/** The share of all failures that one request type must have to be named. */
+const MOST = 0.9;
 
 export function findings(context) {
+  const readings = readingsAt(context.store, context.frame.t_ns);
   const failing = context.service.some(({ isSlowness }) => !isSlowness);
-  const limits = bottleneckFindings(context, failing).filter(Boolean);
-  const service = failing || !limits.length ? context.service : []; // a queue is more informative than the number of pending requests
-  const causes = [...limits, ...context.faults];
+  const { backlog, limits } = bottleneckFindings(context, readings, failing);
+  const stuck = deadlock(readings);
   const dead = deadLetters(context);
-  const unexplained = !causes.length && (failing || dead?.level === FAILED);
-  return [...service, dead, ...causes, unexplained && origin(context), slowed(context)];
+  const unexplained = !stuck && !limits.length && !context.faults.length && !backlog && (failing || dead?.level === FAILED);
+  const causes = [...(stuck ? [stuck] : limits), ...context.faults, unexplained && origin(context, readings), slowed(readings)];
+  const found = failing ? [impact(context, readings, backlog), dead, ...causes, backlog && cause(backlog.fact)]
+    : [...(backlog ? [backlog] : context.service), dead, ...causes]; // a queue is more informative than the number of pending requests
+  return [...found, served(readings)];
+}
+
+/** `standing` of stage/adapters.js for the adapter `kernel`. `words` is two sentences, which are also given as `impact` and `cause`.
+ *  `footnote` says that no invariant is violated. */
+export const standingOf = (kernel) => (lane, t_ns, desk) => {
+  const status = kernel.standing(lane, t_ns, desk);
+  if (!status) return status;
+  const names = [...readingsAt(lane.store, t_ns).components.keys()];
+  if (status.level !== VIOLATION) return { ...inSentences(status, names), footnote: t("No invariant violated") };
+  const besides = inSentences(status.besides, names);
+  return { ...status, besides, more: status.more && besides.words };
+};
+
+function inSentences(status, names) {
+  const [first, ...others] = status.clauses.filter((clause, index) => index === 0 || clause !== t("no invariant violated"));
+  const rest = others.join(t("; "));
+  const isName = names.some((name) => rest.startsWith(`${name} `) || rest.startsWith(`${name}-`));
+  const impact = t("{label}: {facts}.", { label: status.label, facts: first });
+  const explanation = rest && t("{clause}.", { clause: isName ? rest : rest[0].toUpperCase() + rest.slice(1) });
+  return { ...status, impact, cause: explanation, words: sentences(impact, explanation), facts: [first, ...others].join(t("; ")) };
+}
+
+/** The finding that requests fail, with their share. A growing queue makes it an overload. */
+function impact({ service: [failure], progress, store }, { goodput }, backlog) {
+  const severity = backlog?.level > failure.level ? { level: backlog.level, label: backlog.label } : {};
+  if (!goodput.failed || (failure.level === OUTAGE && progress.stall)) return { ...failure, ...severity };
+  const shareOf = ({ served, failed }) => failed / (served + failed);
+  const worst = goodput.requests.length > 1 && goodput.requests.find(({ failed }) => failed >= MOST * goodput.failed);
+  const share = shareOf(worst || goodput);
+  const values = { share: percent(share, share < 0.1 || share > 0.99 ? 1 : 0), type: worst?.name };
+  const fact = worst ? t("{share} of {type} requests fail", values)
+    : store.config.parts.some(({ hostile }) => hostile) ? t("{share} of user requests fail", values) : t("{share} of requests fail", values);
+  return { ...failure, ...severity, fact };
+}
+
+function served({ goodput: { served: rate, p99_ms } }) {
+  return rate > 0 && finding(HEALTHY, t("{rate} req/s succeed, p99 {latency}", { rate: rateText(rate), latency: span(1e6 * p99_ms) }), { ifHealthy: true });
+}
+
+/** Components that complete nothing because each waits for the next, in a cycle. */
+function deadlock({ components }) {
+  const isStuck = (name) => components.get(name)?.stalled && components.get(name).instances.every(({ state }) => state !== "paused");
+  for (const start of components.keys()) {
+    const chain = [];
+    let name = start;
+    for (; isStuck(name) && !chain.includes(name); name = components.get(name).blocked_on) chain.push(name);
+    if (chain.length && name === start) return cause(t("there is a thread pool deadlock in {components}", { components: listed(chain) }));
+  }
+  return null;
 }
 
 /** The nodes at the start of the window that contains `t_ns`; counters are recorded only there. */
@@ -32,26 +87,32 @@ function deadLetters({ frame: { t_ns, nodes, gauges }, store, progress }) {
   const span_ns = Math.max(windowOf(store), store.window_ns);
   const piling = latched(store, t_ns, (at_ns) => switched(countAt(at_ns) - countAt(at_ns - span_ns) >= SEVERAL, countAt(at_ns) === countAt(at_ns - span_ns)));
   const queues = componentsOf(nodes).filter(({ kind }) => kind === "queue");
-  const values = { count: exact ? number(count) : t("at least {count}", { count: number(count) }), queue: queues.length === 1 ? displayName(queues[0].name) : t("the queues") };
+  const values = { count: exact ? number(count) : t("at least {count}", { count: number(count) }), queue: queues.length === 1 ? queues[0].name : t("the queues") };
   const fact = tn("{count} message from {queue} has been dead-lettered", "{count} messages from {queue} have been dead-lettered", count, values);
   if (count <= NEGLIGIBLE * progress.succeeded) return finding(HEALTHY, fact);
   return piling ? finding(FAILED, fact, { label: t("Dead letters") }) : finding(DEGRADED, fact);
 }
 
-function slowed({ frame: { t_ns, nodes }, store }) {
-  const actions = store.segments().flatMap(({ tables }) => tables.actions).filter(({ kind, at_ns, refused }) => kind === "slower" && at_ns <= t_ns && !refused);
-  const factors = new Map(actions.map(({ target, params }) => [target, params.factor]));
-  const slow = nodes.filter(({ id, state }) => state === "up" && factors.get(id) > 1);
+function slowed({ components }) {
+  const slow = [...components.values()].flatMap(({ instances }) => instances).filter((instance) => instance.state === "up" && instance.slow);
   return slow.length > 0 && cause(tn("{nodes} is slow", "{nodes} are slow", slow.length, { nodes: named(slow) }));
 }
 
-/** The cause if there is no fault or queue: the most downstream component whose failures have risen, or else the client timeout. */
-function origin({ frame: { t_ns, nodes, number: segment }, store }) {
+/** The cause if there is no fault or queue: the origin of most failed requests. */
+function origin(context, { goodput: { reasons: [main] } }) {
+  if (!main?.component) return originByCounters(context);
+  if (main.reason === "timeout") return cause(t("calls to {component} time out", main));
+  if (main.reason === "throttled") return cause(t("{component} is throttling calls", main));
+  return cause(main.reason === "rejected" ? t("{component} is rejecting calls", main) : t("calls fail at {component}", main));
+}
+
+/** For dead letters and older runs: the most downstream component whose failures have risen, or else the client timeout. */
+function originByCounters({ frame: { t_ns, nodes, number: segment }, store }) {
   const [now, before] = [t_ns, t_ns - Math.max(windowOf(store), store.window_ns)].map((at_ns) => countersAt(store, at_ns));
   const rose = ({ places }, name) => places.some((place) => now[place]?.fields[name] > before[place]?.fields[name]);
   const failing = componentsOf(nodes).filter((component) => rose(component, "failed"));
   const last = failing.find(({ asks }) => !failing.some(({ name }) => asks.includes(name)));
-  if (last) return cause(rose(last, "refused") ? t("{component} is throttling calls", { component: displayName(last.name) }) : t("calls fail at {component}", { component: displayName(last.name) }));
+  if (last) return cause(rose(last, "refused") ? t("{component} is throttling calls", { component: last.name }) : t("calls fail at {component}", { component: last.name }));
   const failed = [segment - 1, segment].flatMap((at) => store.segment(at)?.tables.operations ?? []).filter(({ outcome, completed_ns }) => outcome === "fail" && completed_ns <= t_ns);
   return failed.length > 0 && failed.every(({ result }) => result === "timeout") && cause(t("clients are timing out"));
 }
