@@ -18,6 +18,7 @@ from simulator.scenarios.positions import Positions
 from simulator.scenarios.proxy_origin import ProxyOrigin
 from simulator.scenarios.size import check_size
 from simulator.scenarios.stories import borrowed
+from simulator.scenarios.trace_calibration import TraceCalibration
 from simulator.scenarios.wants import one_of
 
 import simulator.systems  # noqa: F401  registers every system
@@ -36,6 +37,7 @@ class ScenarioDocument(Part):
     SLO, against which its load is checked. `beats` tell its story, in order of time; the last may ask for something.
     `keep_beats` keeps the beats of a built-in Scenario although the setup differs from the one that they were written for.
     `proxy` describes the proxy configuration that the options were read from. `positions` places a diagram's components.
+    `calibration` compares the latencies of a diagram, as it was imported, with those in its traces.
     After `parse`, `config` is canonical: every default is spelled out, so equal set-ups are equal.
     """
 
@@ -58,6 +60,7 @@ class ScenarioDocument(Part):
     keep_beats: bool | None = None
     proxy: ProxyOrigin | None = None
     positions: Positions | None = None
+    calibration: TraceCalibration | None = None
     _options: Any = PrivateAttr(default=None)
     _replays: Any = PrivateAttr(default=None)
     _deeds: Any = PrivateAttr(default=None)

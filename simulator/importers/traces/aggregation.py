@@ -9,6 +9,7 @@ import numpy as np
 from simulator.importers.traces.arrangement import ParallelGroup, Series, arranged
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.steps import Call, Parallel, Samples, Step, Wait, Work
+from simulator.importers.traces.timing import covered_ns
 from simulator.importers.traces.visits import Activity, Visit
 
 _MIN_PAUSE_SHARE = 0.01
@@ -99,10 +100,11 @@ class _Steps:
 
     def work(self, key: EndpointKey) -> Work:
         """Work that runs in parallel with another activity."""
-        samples = np.zeros(len(self.visits), np.int64)
+        samples, elapsed = np.zeros((2, len(self.visits)), np.int64)
         for number, occurrences in self.occurrences_by_key[key].items():
             samples[number] = min(_MAX_NS, sum(activity.end_ns - activity.start_ns for activity in occurrences.activities))
-        return Work(samples, self.concurrency(key))
+            elapsed[number] = covered_ns(activity[:2] for activity in occurrences.activities)
+        return Work(samples, self.concurrency(key), elapsed)
 
     def concurrency(self, key: EndpointKey) -> int:
         """The mean peak concurrency of an activity, over the visits that have it."""
@@ -111,10 +113,11 @@ class _Steps:
 
     def call(self, key: EndpointKey) -> Call:
         """Aggregate the calls to one endpoint."""
-        per_visit = [occurrences.activities for occurrences in self.occurrences_by_key[key].values()]
+        made = {number: occurrences.activities for number, occurrences in self.occurrences_by_key[key].items()}
+        per_visit = made.values()
         network = [min(_MAX_NS, activity.network_ns) for activities in per_visit for activity in activities if activity.network_ns >= 0]
         times = sum(map(len, per_visit)) / len(per_visit)
-        return Call(*key, len(per_visit) / len(self.visits), times, self.concurrency(key), np.array(network, np.int64))
+        return Call(*key, len(per_visit) / len(self.visits), times, self.concurrency(key), np.array(network, np.int64), made)
 
 
 def _keys(step: EndpointKey | ParallelGroup) -> Iterable[EndpointKey]:

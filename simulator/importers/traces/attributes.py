@@ -2,11 +2,13 @@
 
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from typing import NamedTuple
 
 from simulator.importers.diagram.common import storable
 from simulator.importers.diagram.kinds import ComponentKind, kind_by_name, kind_of
 from simulator.importers.traces.fields import scalar
+from simulator.importers.traces.options import MIN_SAMPLING_RATE
 from simulator.importers.traces.span import Peer, SpanKind
 
 _FAILED = ("error", "otel.status_code", "status.code")
@@ -14,7 +16,7 @@ _STATUS = ("http.status_code", "http.response.status_code")
 _ROUTE = ("http.route", "http.target", "url.path", "http.path", "http.url", "url.full")
 _NAMED = ("service.peer.name", "peer.service", "server.address", "net.peer.name", "http.url", "url.full", "peer.hostname")
 _SYSTEMS: dict[str, ComponentKind] = {"db.system.name": "store", "db.system": "store", "db.type": "store", "messaging.system": "queue"}
-_OTHERS = ("service.name", "span.kind", "lc", "sa", "ca", "ma")
+_OTHERS = ("service.name", "span.kind", "lc", "sa", "ca", "ma", "sampler.type", "sampler.param", "w3c.tracestate")
 
 READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_NAMED, *_SYSTEMS, *_OTHERS))
 """The names of all attributes that any reader uses."""
@@ -22,6 +24,8 @@ READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_NAMED, *_SYSTEMS, *_OTHERS))
 _HOST = re.compile(r"(?:\w+://)?(?:[^/@]*@)?([^/:?,]+)")
 _PATH = re.compile(r"(?:\w+://[^/?]*)?([^?#]*)")
 _NO_NAME = re.compile(r"[\d.]+|localhost|[^\[\]]*+[\[\]].*|", re.S)
+_THRESHOLD = re.compile(r"(?:^|,)\s*ot=(?:[^,;]*;)*?(?:th:([0-9a-f]{1,14})|p:(\d\d?))\s*(?:[,;]|$)", re.I)
+"""OpenTelemetry's entry of a W3C tracestate: a rejection threshold, or in its earlier form the exponent of a power of 1/2."""
 _KINDS: dict[str, SpanKind] = {"client": "client", "server": "server", "producer": "producer", "consumer": "consumer",
                                "2": "server", "3": "client", "4": "producer", "5": "consumer"}
 
@@ -37,6 +41,17 @@ class Attributes(NamedTuple):
 def parse_attributes(tags: Mapping[str, object], kind: SpanKind) -> Attributes:
     """Interpret the attributes {name: value} of a span of this kind."""
     return Attributes(_failed(tags), _route(tags), _peer(tags) if kind in ("client", "producer") else None)
+
+
+def sampling(tags: Mapping[str, object], trace_state: object = "") -> float:
+    """The sampling probability in a tracestate or in Jaeger's sampler tags; 0 if there is none, as with a rate-limiting sampler."""
+    probability, sampler = 0.0, scalar(tags.get("sampler.type")).lower()
+    if match := _THRESHOLD.search(scalar(trace_state or tags.get("w3c.tracestate"))):
+        probability = 1 - int(match[1], 16) / 16 ** len(match[1]) if match[1] else 0.5 ** int(match[2])
+    elif sampler in ("const", "probabilistic"):
+        with suppress(ValueError):
+            probability = float(scalar(tags.get("sampler.param")).lower().replace("true", "1"))
+    return probability if MIN_SAMPLING_RATE <= probability <= 1 else 0.0
 
 
 def span_kind(value: object) -> SpanKind:

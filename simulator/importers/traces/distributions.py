@@ -1,17 +1,17 @@
-"""Fits a distribution to measured times, matching the mean exactly and the variance as closely as possible."""
+"""Turns measured times into the options of a distribution."""
 
+from collections.abc import Sequence
 
 from simulator.engine.clock import MS
 from simulator.engine.words import N_
 from simulator.importers.diagram.common import Json, rounded
-from simulator.importers.traces.steps import Samples
 from simulator.scenarios.mistake import Mistake
 
 SHORTEST_MS = 0.0001
 """The smallest mean of a distribution. Anything shorter takes no time."""
 
-_LONGEST_MS = 3_600_000
-_MAX_STAGES, _MAX_SCV = 50, 10_000.0
+NO_TIME: Json = {"law": "deterministic", "mean_ms": SHORTEST_MS}
+_LONGEST_MS, _LONGEST_SAMPLE_MS = 3_600_000, 86_400_000
 
 
 def option_ms(time_ms: float) -> float:
@@ -22,16 +22,11 @@ def option_ms(time_ms: float) -> float:
     return rounded(time_ms)
 
 
-def distribution(samples_ns: Samples, factor: float = 1.0) -> Json | None:
-    """The options of a distribution for the samples scaled by `factor`; None if they take no time."""
-    mean_ms = float(samples_ns.mean()) / MS * factor if len(samples_ns) else 0.0
-    if mean_ms < SHORTEST_MS:
+def distribution(samples_ns: Sequence[float], factor: float = 1.0) -> Json | None:
+    """The empirical distribution of the samples, in their order, scaled by `factor`; None if they take no time."""
+    mean_ms = sum(samples_ns) / len(samples_ns) / MS if samples_ns else 0.0
+    if mean_ms * factor < SHORTEST_MS:
         return None
-    scv = float(samples_ns.var()) / float(samples_ns.mean()) ** 2  # squared coefficient of variation
-    mean: Json = {"mean_ms": option_ms(mean_ms)}
-    if scv * _MAX_STAGES < 0.5:
-        return {"law": "deterministic", **mean}
-    if scv > 1.05:
-        return {"law": "hyperexponential", **mean, "scv": rounded(min(scv, _MAX_SCV), 4)}
-    stages = min(_MAX_STAGES, round(1 / scv))
-    return {"law": "erlang", **mean, "stages": stages} if stages > 1 else {"law": "exponential", **mean}
+    mean: Json = {"mean_ms": option_ms(mean_ms * factor)}
+    words = [f"{rounded(min(sample / MS, _LONGEST_SAMPLE_MS), 3):g}" for sample in samples_ns]
+    return {"law": "empirical", **mean, "samples": " ".join(words)} if len(set(words)) > 1 else {"law": "deterministic", **mean}

@@ -1,8 +1,8 @@
 """The call graph of a traced system: the steps, request count and latency of each endpoint."""
 
 from collections import Counter
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
 
 import numpy as np
 
@@ -15,7 +15,7 @@ from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.span import Span
 from simulator.importers.traces.steps import Call, Samples, Step, calls_in
 from simulator.importers.traces.trees import trees
-from simulator.importers.traces.visits import Visit, Visits
+from simulator.importers.traces.visits import Activity, Visit, Visits
 from simulator.scenarios.mistake import Phrase
 
 
@@ -28,6 +28,8 @@ class Endpoint:
     steps: the steps up to the response.
     async_calls: calls that it does not wait for, such as messages.
     latency_ns: the latency of each request, in the same order as the samples of the steps.
+    roots: the positions of the root requests in that order, each with its stated sampling probability or 0.
+    work: [piece, 2], the start and end of each uninterrupted piece of local work.
     """
 
     service: str
@@ -38,6 +40,8 @@ class Endpoint:
     steps: tuple[Step, ...]
     async_calls: tuple[Call, ...]
     latency_ns: Samples
+    roots: Mapping[int, float] = field(default_factory=dict)
+    work: Samples = field(default_factory=lambda: np.zeros((0, 2), np.int64))
 
 
 @former_fields(lasted_ns="duration_ns")
@@ -86,10 +90,15 @@ def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
 
 def _endpoint(key: EndpointKey, visits: list[Visit]) -> Endpoint:
     return Endpoint(*key, len(visits), sum(visit.is_root for visit in visits), sum(visit.failed for visit in visits), steps(visits),
-                    _async_calls(visits), np.array([visit.end_ns - visit.start_ns for visit in visits], np.int64))
+                    _async_calls(visits), np.array([visit.end_ns - visit.start_ns for visit in visits], np.int64),
+                    {number: visit.sampling for number, visit in enumerate(visits) if visit.is_root},
+                    np.array([piece[:2] for visit in visits for piece in visit.work], np.int64).reshape(-1, 2))
 
 
 def _async_calls(visits: list[Visit]) -> tuple[Call, ...]:
-    calls = Counter(key for visit in visits for key in visit.async_calls)
-    callers = Counter(key for visit in visits for key in set(visit.async_calls))
-    return tuple(Call(*key, callers[key] / len(visits), calls[key] / callers[key], 1, np.zeros(0, np.int64)) for key in sorted(calls))
+    made: dict[EndpointKey, dict[int, list[Activity]]] = {}
+    for number, visit in enumerate(visits):
+        for call in sorted(visit.async_calls):
+            made.setdefault(call.key, {}).setdefault(number, []).append(call)
+    return tuple(Call(*key, len(calls) / len(visits), sum(map(len, calls.values())) / len(calls), 1, np.zeros(0, np.int64), calls)
+                 for key, calls in sorted(made.items()))

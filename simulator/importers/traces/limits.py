@@ -33,6 +33,11 @@ def check_documents(count: int) -> None:
     _check(count, MAX_DOCUMENTS, N_("The file has more than {most:,} JSON documents. Export fewer traces."))
 
 
+def check_archived_text(size: int, limit: int) -> None:
+    """Raise Mistake (413) if the files of an archive, which may be compressed themselves, have too much text."""
+    _check(size, limit, N_("The file's uncompressed text must not exceed {most:,} bytes."))
+
+
 def check_spans(count: int, limit: int) -> None:
     """Raise Mistake (413) if `count` spans exceed `limit`."""
     _check(count, limit, N_("The file has more than {most:,} spans. Export a shorter time range or fewer traces."))
@@ -47,7 +52,7 @@ def check_graph(visits: Mapping[EndpointKey, Sequence[Visit]]) -> None:
     calls = samples = 0
     for requests in visits.values():
         called = len({call.key for visit in requests for call in visit.calls})
-        calls += called + len({key for visit in requests for key in visit.async_calls})
+        calls += called + len({call.key for visit in requests for call in visit.async_calls})
         samples += called * len(requests)
     check_calls(calls)
     _check(samples, MAX_SAMPLES, N_("The call graph is too large: requests × distinct downstream calls, summed over all endpoints, "

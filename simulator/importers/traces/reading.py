@@ -1,21 +1,27 @@
 """Reads a trace export into spans, detecting the tool and the file layout."""
 
+from collections import deque
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from io import BytesIO
 from typing import BinaryIO
 
 from simulator.engine.words import N_
+from simulator.importers import archives
+from simulator.importers.diagram.common import name_list
 from simulator.importers.former_names import former_arguments
 from simulator.importers.logs.lines import Limits, decoded
 from simulator.importers.traces import jaeger, otlp, zipkin
 from simulator.importers.traces.documents import documents, too_deep
 from simulator.importers.traces.fields import NO_TIME
-from simulator.importers.traces.limits import check_spans
+from simulator.importers.traces.limits import check_archived_text, check_spans
 from simulator.importers.traces.span import Span
 from simulator.scenarios.mistake import Mistake, Phrase
 
 MAX_SPANS = 100_000
 LIMITS = Limits(max_bytes=128 << 20, max_text_bytes=128 << 20, max_ratio=2000)
+
+_NOT_TEXT = N_("This is not a text file. Upload traces as JSON, plain or .gz.")
 
 _READERS: tuple[tuple[str, Callable[[dict[str, object]], bool], Callable[[dict[str, object]], Iterator[Span]]], ...] = (
     ("OpenTelemetry", otlp.is_resource, otlp.resource),
@@ -47,8 +53,7 @@ def read_traces(file: BinaryIO, limits: Limits = LIMITS, max_spans: int = MAX_SP
     found: dict[tuple[str, str, str, str], Span] = {}
     untimed: list[Span] = []
     first_tool = ""
-    text = decoded(file, limits, N_("This is not a text file. Upload traces as JSON, plain or .gz."))
-    for tool, span in _limited(_spans(documents(_counted(text, max_spans), remarks)), max_spans):
+    for tool, span in _limited(_spans(_documents(file, limits, max_spans, remarks)), max_spans):
         if span.start_ns == NO_TIME:
             untimed.append(span)
             continue
@@ -63,6 +68,34 @@ def read_traces(file: BinaryIO, limits: Limits = LIMITS, max_spans: int = MAX_SP
     if lost := sum((span.trace, span.id, span.service) not in known_ids for span in untimed):
         remarks.append(Phrase(N_("Spans skipped because they have no timestamp: {count:,}."), count=lost))
     return Traces(tuple(found.values()), first_tool, tuple(remarks))
+
+
+def _documents(file: BinaryIO, limits: Limits, max_spans: int, remarks: list[Phrase]) -> Iterator[object]:
+    """The JSON documents of a file, or of all JSON files in an archive. The limits apply to all of them together."""
+    text = _archived(file, limits, remarks) if file.seekable() and archives.is_archive(file) else decoded(file, limits, _NOT_TEXT)
+    return documents(_counted(text, max_spans), remarks)
+
+
+def _archived(file: BinaryIO, limits: Limits, remarks: list[Phrase]) -> Iterator[str]:
+    """The text of each JSON file in an archive. One that is damaged is skipped, because it would hide those after it."""
+    skipped, size = [], 0
+    for path, content in archives.members(file, archives.MAX_UNPACKED_BYTES + 1):
+        if not path.lower().endswith(".json"):
+            continue
+        try:
+            pieces = [*decoded(BytesIO(content), limits, _NOT_TEXT), "\n"]
+            size += sum(map(len, pieces))
+            check_archived_text(size, limits.max_text_bytes)
+            damage: list[Phrase] = []
+            deque(documents(iter(pieces), damage), maxlen=0)
+        except Mistake as mistake:
+            if mistake.status == 413:
+                raise
+            damage = [mistake.sentence]
+        skipped += [path] * bool(damage)
+        yield from () if damage else pieces
+    if skipped:
+        remarks.append(Phrase(N_("Files in the archive that are not valid JSON were skipped: {names}."), names=name_list(skipped)))
 
 
 def _counted(pieces: Iterator[str], limit: int) -> Iterator[str]:

@@ -1,16 +1,13 @@
-"""Builds a scenario from a call graph, and compares its latencies with the traced ones."""
+"""Builds a scenario from a call graph, with or without its calibration."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import NamedTuple
-
-import numpy as np
 
 from simulator.engine.clock import MS, S
-from simulator.engine.words import N_
 from simulator.importers.diagram.bounds import check_diagram
 from simulator.importers.diagram.common import (
     ImportedScenario,
+    Json,
     Sentence,
     clients,
     duration_s,
@@ -19,117 +16,126 @@ from simulator.importers.diagram.common import (
     name_list,
     rounded,
 )
+from simulator.importers.traces.components import is_service
 from simulator.importers.traces.diagram import Diagram
 from simulator.importers.traces.graph import CallGraph
+from simulator.importers.traces.latencies import LatencyComparison, calibrated, compared, measured_ms
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.options import Cores, SamplingRate, cores_by_component, parse_cores, parse_sampling_rate
+from simulator.importers.traces.traffic import Traffic, traffic_of
 from simulator.scenarios.document import FORMAT, parse
-from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.play import prepare
+from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.trace_calibration import GOOD, REQUESTS_FOR_P99, TraceCalibration
 
-MAX_RATE_PER_S = 10_000_000
-REQUESTS_FOR_A_RATE = 10
-"""The minimum number of requests from which an arrival rate is estimated."""
+REQUESTS_PER_SAMPLE, MAX_REQUESTS = 4, 5000
+"""A run is long enough to replay each sample this often, as far as that number of requests allows."""
 
-QUANTILES = {"p50": 0.5, "p90": 0.9, "p99": 0.99}
 _ENDPOINTS_SHOWN, _SENTENCES = 5, Path(__file__).parent / "scenario.json"
 
 
-class LatencyComparison(NamedTuple):
-    """The latency of an entry endpoint in ms, by quantile. Simulated values are None if no request completed."""
+class CalibratedScenario(ImportedScenario, total=False):
+    """A scenario document with the JSON of a TraceCalibration."""
 
-    measured: dict[str, float]
-    simulated: dict[str, float | None]
-
-
-class Rate(NamedTuple):
-    """The total request rate, either measured or assumed."""
-
-    per_s: float
-    measured: bool
+    calibration: Json
 
 
 def scenario_of_traces(graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None) -> ImportedScenario:
-    """The scenario document (for `parse`) of a call graph, titled after `name`. Raises Mistake if no valid diagram can be built."""
-    entries = _entries(graph)
-    root_requests, rate = sum(graph.endpoints[key].root_requests for key in entries), _rate(graph, entries)
-    rate = Rate(rate.per_s / (parse_sampling_rate(sampling_rate) or 1.0), True) if rate.measured else rate
-    diagram = Diagram(graph, rate.per_s / root_requests)
-    services = [service for service, kind in graph.kinds.items() if kind == "service"]
-    given = cores_by_component(parse_cores(cores), services, graph.kinds)
-    counts = {name: given[key[0]] for key, (name, _endpoint) in diagram.targets.items() if key[0] in given}
-    for part in diagram.components:
-        if "cores" in part:
-            part |= {"cores": counts[str(part["name"])]} if part["name"] in counts else {"guessed": ["cores"]}
-    client_specs = clients([(*diagram.targets[key], graph.endpoints[key].root_requests) for key in entries], rate.per_s)
-    called = [(client["name"], request["part"]) for client in client_specs for request in client["asks"]]
-    components, links = [*client_specs, *diagram.components], diagram.links(called)
-    check_diagram(components, links)
-    return {
-        "format": FORMAT, "system": "architecture", "title": localized(_SENTENCES, [("title", {"name": name[:100]})]),
-        "text": localized(_SENTENCES, _text(graph, diagram, root_requests, rate)), "watch_for": _watch_for(graph, entries),
-        "duration_s": duration_s(rate.per_s), "config": {"parts": components, "links": links}}
+    """The scenario document (for `parse`) of a call graph, titled after `name`. Raises Mistake if no valid diagram can be built.
+
+    See options.py for `cores` and `sampling_rate`.
+    """
+    return _scenario(graph, name, cores, sampling_rate, infer_cores=True)[0]
+
+
+def calibrated_scenario(graph: CallGraph, name: str, *, cores: Cores = None, sampling_rate: SamplingRate = None) -> CalibratedScenario:
+    """Like scenario_of_traces, with a calibration. Cores that were inferred from queueing are kept only if they reproduce the traces."""
+    document, diagram = _scenario(graph, name, cores, sampling_rate, infer_cores=True)
+    found = _calibration(graph, document)
+    if found and diagram.queueing and (found.worst()[0] > GOOD or found.judged()[0] == "poor"):
+        document, _diagram = _scenario(graph, name, cores, sampling_rate, infer_cores=False)
+        found = _calibration(graph, document)
+    if found:
+        document["calibration"] = found.model_dump(mode="json", exclude_none=True)
+    return document
 
 
 def calibration(graph: CallGraph, seconds: float | None = None) -> dict[EndpointKey, LatencyComparison]:
     """Compare the measured and simulated latency of each entry endpoint. `seconds` overrides the simulated duration."""
-    document = scenario_of_traces(graph, "")
-    simulation = prepare(parse(dict(document) | ({"duration_s": seconds} if seconds else {})), keep=False)
-    simulation.rush()
-    found = {}
-    for key, called in zip(_entries(graph), simulation.summary()["requests"], strict=True):
-        measured = _quantiles(graph, key)
-        found[key] = LatencyComparison(measured, {quantile: called["latency_ms"][quantile] for quantile in measured})
-    return found
+    return compared(graph, parse(dict(scenario_of_traces(graph, ""))), seconds)
 
 
-def _entries(graph: CallGraph) -> list[EndpointKey]:
-    """The endpoints with root requests, busiest first."""
-    services = [key for key in graph.endpoints if graph.kinds[key[0]] in ("service", "proxy") and graph.endpoints[key].root_requests]
-    if not services:
-        raise Mistake("file", N_("The traces have no root span: every span has a parent or a FOLLOWS_FROM reference to another span."))
-    return sorted(services, key=lambda key: (-graph.endpoints[key].root_requests, key))
+def _calibration(graph: CallGraph, document: ImportedScenario) -> TraceCalibration | None:
+    """None if the document exceeds a limit, which whoever parses it next reports."""
+    try:
+        parsed = parse(dict(document))
+    except Mistake:
+        return None
+    return calibrated(graph, parsed)
 
 
-def _rate(graph: CallGraph, entries: list[EndpointKey]) -> Rate:
-    """The measured request rate. With too few traces, assume a rate that leaves the system idle 90 % of the time, up to 100 per second."""
-    root_requests = sum(graph.endpoints[key].root_requests for key in entries)
-    if root_requests >= REQUESTS_FOR_A_RATE and graph.duration_ns > 0:
-        per_s = (root_requests - 1) / graph.duration_ns * S
-        if per_s > MAX_RATE_PER_S:
-            sentence = N_("The traces imply more than {most:,} requests per second. Check the timestamp unit.")
-            raise Mistake("file", Phrase(sentence, most=MAX_RATE_PER_S), status=413)
-        return Rate(max(0.001, per_s), True)
-    duration_ns = sum(graph.endpoints[key].root_requests * float(graph.endpoints[key].latency_ns.mean()) for key in entries)
-    return Rate(max(0.001, min(100.0, 0.1 * root_requests * S / duration_ns if duration_ns else 100.0)), False)
+def _scenario(graph: CallGraph, name: str, cores: Cores, sampling_rate: SamplingRate,
+              infer_cores: bool) -> tuple[CalibratedScenario, Diagram]:
+    services = [service for service in graph.kinds if is_service(graph, service)]
+    datastores = [service for service, kind in graph.kinds.items() if kind in ("store", "cache")]
+    given = cores_by_component(parse_cores(cores), services, datastores)
+    traffic = traffic_of(graph, parse_sampling_rate(sampling_rate))
+    diagram = Diagram(graph, traffic, given, infer_cores)
+    client_specs, called = _clients(diagram, traffic)
+    components, links = [*client_specs, *diagram.components], diagram.links(called)
+    check_diagram(components, links)
+    return {
+        "format": FORMAT, "system": "architecture", "title": localized(_SENTENCES, [("title", {"name": name[:100]})]),
+        "text": localized(_SENTENCES, _text(graph, diagram, traffic, given)), "watch_for": _watch_for(graph, list(traffic.rates)),
+        "duration_s": _duration_s(graph, diagram, traffic), "config": {"parts": components, "links": links}}, diagram
 
 
-def _quantiles(graph: CallGraph, key: EndpointKey) -> dict[str, float]:
-    latency_ns = graph.endpoints[key].latency_ns
-    return {name: float(np.quantile(latency_ns, share)) / MS for name, share in QUANTILES.items()}
+def _clients(diagram: Diagram, traffic: Traffic) -> tuple[list[Json], list[tuple[str, str]]]:
+    """The client components, and their links."""
+    specs = clients([(*diagram.targets.of[key], rate) for key, rate in traffic.rates.items()], traffic.per_s)
+    blocks = ({"first_sample": first, "samples": count} for first, count in diagram.replay.blocks.values())
+    found: list[Json] = [{**spec, "asks": [{**ask, **next(blocks)} for ask in spec["asks"]], "guessed": ["arrivals"] * traffic.is_guessed}
+                         for spec in specs]
+    return found, [(spec["name"], ask["part"]) for spec in specs for ask in spec["asks"]]
 
 
-def _text(graph: CallGraph, diagram: Diagram, root_requests: int, rate: Rate) -> Iterator[Sentence]:
+def _duration_s(graph: CallGraph, diagram: Diagram, traffic: Traffic) -> float:
+    """Long enough to replay every sample several times, and for the requests that are still open at the end to be few."""
+    replayed_s = max(REQUESTS_PER_SAMPLE * count / traffic.rates[key] for key, (_first, count) in diagram.replay.blocks.items())
+    slowest_s = max(measured_ms(graph, key)["p99"] for key in traffic.rates) * MS / S
+    wanted_s = max(min(replayed_s, MAX_REQUESTS / traffic.per_s), min(30 * slowest_s, 20 * MAX_REQUESTS / traffic.per_s))
+    return max(duration_s(traffic.per_s), min(86_400.0, rounded(wanted_s, 2)))
+
+
+def _text(graph: CallGraph, diagram: Diagram, traffic: Traffic, given: Mapping[str, int]) -> Iterator[Sentence]:
     """The scenario's description: measurements, assumptions and approximations."""
-    yield "measured", {"requests": f"{root_requests:,}", "parts": len(graph.kinds)}
-    yield "rate" if rate.measured else "assumed rate", {"rate": f"{rounded(rate.per_s, 3):,.10g}"}
-    yield "cores", {}
-    if diagram.split:
-        yield "again", {"names": name_list(diagram.split)}
-    if diagram.loops:
-        yield "loops", {"names": name_list(dict.fromkeys(f"{target[0]} {target[1]}" for _source, target in sorted(diagram.loops)))}
-    if diagram.standalone_caches:
-        yield "alone", {"names": name_list(diagram.standalone_caches)}
-    if diagram.added_consumers:
-        yield "unread", {"names": name_list(diagram.added_consumers)}
+    requests = sum(graph.endpoints[key].root_requests for key in traffic.rates)
+    yield "measured", {"requests": f"{requests:,}", "parts": len(graph.kinds)}
+    yield f"{traffic.source} rate", {"rate": f"{rounded(traffic.per_s, 3):,.10g}", "share": f"{rounded(100 * traffic.sampling_rate, 3):g}"}
+    targets, replay = diagram.targets, diagram.replay
+    brokers = [broker for broker, _consumer in targets.queues]
+    named = {
+        "given cores": [targets.components[service] for service in given],
+        "waiting": diagram.waiting,
+        "guessed cores": [name for service, name in targets.components.items() if service not in given and name not in diagram.queueing],
+        "queueing": diagram.queueing,
+        "clipped": sorted(replay.clipped),
+        "loops": [" ".join(target) for _source, target in sorted(replay.loops)],
+        "subscriptions": [broker for broker in brokers if brokers.count(broker) > 1],
+        "unread": [name for service, name in targets.components.items() if graph.kinds[service] == "queue"],
+    }
+    yield from ((key, {"names": name_list(dict.fromkeys(names))}) for key, names in named.items() if names)
+    if any(endpoint.async_calls for key, endpoint in graph.endpoints.items() if is_service(graph, key[0])):
+        yield "async", {}
+    yield "errors", {}
 
 
 def _watch_for(graph: CallGraph, entries: list[EndpointKey]) -> dict[str, list[str]]:
     """The measured latencies, for comparison with the results, and a suggested experiment."""
     points = []
-    for service, name in entries[:_ENDPOINTS_SHOWN]:
-        p50, _p90, p99 = (format_duration(time_ms * MS) for time_ms in _quantiles(graph, (service, name)).values())
-        template = "latency" if graph.endpoints[service, name].requests > 1 else "one latency"
-        points.append(localized(_SENTENCES, [(template, {"name": f"{service} {name}"[:200], "half": p50, "nearly_all": p99})]))
+    for key in entries[:_ENDPOINTS_SHOWN]:
+        p50, _p90, p99 = (format_duration(time_ms * MS) for time_ms in measured_ms(graph, key).values())
+        requests = graph.endpoints[key].root_requests
+        template = "latency" if requests >= REQUESTS_FOR_P99 else "few latencies" if requests > 1 else "one latency"
+        points.append(localized(_SENTENCES, [(template, {"name": " ".join(key)[:200], "p50": p50, "p99": p99, "requests": requests})]))
     points.append(localized(_SENTENCES, [("try", {})]))
     return {language: [point[language] for point in points] for language in points[0]}

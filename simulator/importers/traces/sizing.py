@@ -29,24 +29,24 @@ def size(concurrency: float, scv: float) -> Size:
     while not _sufficient(enough, concurrency, scv):
         enough *= 2
     cores = bisect_left(range(enough), True, lo=fewest, key=lambda cores: _sufficient(cores, concurrency, scv))
-    return Size(cores, _busy(cores, concurrency, scv) / concurrency)
+    return Size(cores, busy_cores(cores, concurrency, scv) / concurrency)
 
 
 def _sufficient(cores: int, concurrency: float, scv: float) -> bool:
     """Whether utilisation is at most 50 % and requests spend at most half of their time queued."""
-    return cores / 2 + _queue_length(cores, cores / 2, scv) >= concurrency and _queue_length(cores, concurrency / 2, scv) <= concurrency / 2
+    return cores / 2 + queue_length(cores, cores / 2, scv) >= concurrency and queue_length(cores, concurrency / 2, scv) <= concurrency / 2
 
 
-def _busy(cores: int, concurrency: float, scv: float) -> float:
+def busy_cores(cores: int, concurrency: float, scv: float) -> float:
     """The mean number of busy cores at this concurrency."""
     low, high = 0.0, min(concurrency, cores * (1 - 1e-9))
     for _halving in range(50):
         middle = (low + high) / 2
-        low, high = (middle, high) if middle + _queue_length(cores, middle, scv) < concurrency else (low, middle)
+        low, high = (middle, high) if middle + queue_length(cores, middle, scv) < concurrency else (low, middle)
     return high
 
 
-def _queue_length(cores: int, busy: float, scv: float) -> float:
+def queue_length(cores: int, busy: float, scv: float) -> float:
     """The mean queue length: Erlang C, with the Allen-Cunneen correction for non-exponential service times."""
     blocked = 1.0
     for number in range(1, cores + 1):

@@ -19,6 +19,7 @@ class Span(NamedTuple):
 
     links: (trace, id) of the spans that caused it without waiting for it, including the parent if that is such a span.
     route: the HTTP path, for spans that are named only after their method.
+    sampling: the probability with which its trace was sampled; 0 if the span does not state it.
     """
 
     trace: str
@@ -33,3 +34,4 @@ class Span(NamedTuple):
     links: tuple[tuple[str, str], ...] = ()
     route: str = ""
     peer: Peer | None = None
+    sampling: float = 0.0

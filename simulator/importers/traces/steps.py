@@ -1,13 +1,14 @@
 """The steps that an endpoint performs to handle a request."""
 
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import TypeAlias
 
 import numpy as np
 import numpy.typing as npt
 
 from simulator.importers.former_names import former_fields
+from simulator.importers.traces.visits import Activity
 
 Samples: TypeAlias = npt.NDArray[np.int64]
 
@@ -19,10 +20,12 @@ class Work:
 
     samples_ns: the self time in each request to the endpoint; 0 where the step was skipped.
     concurrency: the number of threads that share the work, so that the response waits for only one share.
+    elapsed_ns: with several threads, the time during which any of them was working.
     """
 
     samples_ns: Samples
     concurrency: int = 1
+    elapsed_ns: Samples | None = None
 
     @property
     def mean_ns(self) -> float:
@@ -45,6 +48,7 @@ class Call:
     times: the mean number of calls in such a request.
     concurrency: the number of these calls that run in parallel.
     network_ns: client time minus server time, for each call that both sides recorded.
+    made: the calls of each request that makes any, earliest first, by the request's position in the samples.
     """
 
     service: str
@@ -53,6 +57,7 @@ class Call:
     times: float
     concurrency: int
     network_ns: Samples
+    made: Mapping[int, Sequence[Activity]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, eq=False)

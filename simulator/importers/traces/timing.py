@@ -30,6 +30,15 @@ def free(start_ns: int, end_ns: int, taken: Iterable[Interval]) -> Iterator[Inte
         yield at, end_ns
 
 
+def covered_ns(intervals: Iterable[Interval]) -> int:
+    """The length of the union of intervals that are sorted by start time."""
+    total = at = 0
+    for start, end in intervals:
+        total += max(0, end - max(start, at))
+        at = max(at, end)
+    return total
+
+
 def self_time_ns(node: Node) -> int:
     """The time during which the span had no running child."""
     own = free(node.start_ns, node.end_ns, ((child.start_ns, child.end_ns) for child in node.children))

@@ -1,8 +1,10 @@
 """Splits traces into visits: one service's work, synchronous calls and asynchronous calls for one request."""
 
 from bisect import bisect_left
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from itertools import count
 from typing import NamedTuple
 
 from simulator.importers.diagram.kinds import ComponentKind
@@ -15,17 +17,19 @@ class Activity(NamedTuple):
     """A call to the endpoint `key`, or local work, whose key has an empty service.
 
     network_ns: the part of a call that was not spent at the server; -1 if only one side was recorded.
+    callee: the index of the call's visit among those of `key`.
     """
 
     start_ns: int
     end_ns: int
     key: EndpointKey
     network_ns: int = -1
+    callee: int = 0
 
 
 @dataclass(slots=True)
 class Visit:
-    """One request to an endpoint. is_root: no other span caused it. async_calls: the endpoints that it triggered without waiting."""
+    """One request to an endpoint. is_root: no other span caused it. async_calls: the calls that it did not wait for."""
 
     start_ns: int
     end_ns: int
@@ -33,7 +37,8 @@ class Visit:
     failed: bool = False
     work: list[Activity] = field(default_factory=list)
     calls: list[Activity] = field(default_factory=list)
-    async_calls: list[EndpointKey] = field(default_factory=list)
+    async_calls: list[Activity] = field(default_factory=list)
+    sampling: float = 0.0
     pending_spans: list[Node] = field(default_factory=list)
     """Asynchronous spans that have not been resolved into `async_calls` yet."""
 
@@ -48,15 +53,17 @@ class Visits:
         self._inferred: dict[EndpointKey, list[Visit]] = {}
         self._unresolved: list[Visit] = []
         self._keys: dict[Node, EndpointKey] = {}
-        for root in roots:
-            for node in subtree(root):
-                if node is root or node.remote or (node.detached and not self._is_async_call(node)):
-                    self.of.setdefault(self._key(node), []).append(self._visit(node))
+        entries = [node for root in roots for node in subtree(root)
+                   if node is root or node.remote or (node.detached and not self._is_async_call(node))]
+        numbers: defaultdict[EndpointKey, count[int]] = defaultdict(count)
+        self._numbers = {node: next(numbers[self._key(node)]) for node in entries}
+        for node in entries:
+            self.of.setdefault(self._key(node), []).append(self._visit(node))
         while self._unresolved:
             self._name(self._unresolved.pop())
         measured = {service for service, _name in self.of}
         for key, visits in self._inferred.items():
-            self.of.setdefault(key, visits)
+            self.of.setdefault(key, []).extend(reversed(visits))  # their calls index them from the end
         self.kinds = {service: kind for service, kind in self.kinds.items() if service not in measured}
 
     def _key(self, node: Node) -> EndpointKey:
@@ -74,7 +81,8 @@ class Visits:
 
     def _visit(self, entry: Node) -> Visit:
         """The visit that starts at `entry`, covering all of its descendants in the same service."""
-        visit = Visit(entry.start_ns, entry.end_ns, entry.parent is None and not entry.linked, entry.span.failed)
+        visit = Visit(entry.start_ns, entry.end_ns, entry.parent is None and not entry.linked, entry.span.failed,
+                      sampling=entry.span.sampling)
         self._unresolved.append(visit)
         pending = [(entry, entry.start_ns, entry.end_ns)]
         while pending:
@@ -96,7 +104,7 @@ class Visits:
             begin, stop = _inside(child, start, end)
             taken.append((begin, stop))
             if child.remote:
-                visit.calls.append(Activity(begin, stop, self._key(child)))
+                visit.calls.append(Activity(begin, stop, self._key(child), callee=self._numbers[child]))
             else:
                 inner.append((child, begin, stop))
         name = self._names.key("", node.span)
@@ -114,11 +122,11 @@ class Visits:
         elif node.span.peer:
             self.kinds[node.span.peer.name] = node.span.peer.kind
             key = self._names.key(node.span.peer.name, node.span)
-            visit.calls.append(Activity(start, end, key))
             peer_visit = Visit(start, end, failed=node.span.failed, work=[Activity(start, end, ("", key[1]))],
                                pending_spans=inside.pending_spans)
             self._inferred.setdefault(key, []).append(peer_visit)
             self._unresolved.append(peer_visit)
+            visit.calls.append(Activity(start, end, key, callee=-len(self._inferred[key])))
 
     def _name(self, visit: Visit) -> None:
         """Resolve the asynchronous spans of `visit` to endpoints."""
@@ -127,10 +135,10 @@ class Visits:
             if self._is_async_call(node):
                 sent = Visit(node.start_ns, node.end_ns)
                 self._call(node, node.start_ns, node.end_ns, sent)
-                visit.async_calls += [call.key for call in sent.calls]
+                visit.async_calls += sent.calls
                 visit.pending_spans += sent.pending_spans
             else:
-                visit.async_calls.append(self._key(node))
+                visit.async_calls.append(Activity(node.start_ns, node.end_ns, self._key(node), callee=self._numbers[node]))
 
 
 def _inside(child: Node, start: int, end: int) -> Interval:
@@ -152,5 +160,5 @@ def _with_network(client: Visit) -> list[Activity]:
         at = bisect_left(starts, idle.start_ns)
         at = at if at < len(calls) else last
         networks[at] += idle.end_ns - idle.start_ns
-        calls[at] = Activity(min(calls[at].start_ns, idle.start_ns), max(calls[at].end_ns, idle.end_ns), calls[at].key)
-    return [Activity(call.start_ns, call.end_ns, call.key, network) for call, network in zip(calls, networks, strict=True)]
+        calls[at] = calls[at]._replace(start_ns=min(calls[at].start_ns, idle.start_ns), end_ns=max(calls[at].end_ns, idle.end_ns))
+    return [call._replace(network_ns=network) for call, network in zip(calls, networks, strict=True)]

@@ -15,7 +15,7 @@ from simulator.runs.recordings.fits import fits_of
 
 PROGRAM = str(Path(__file__).resolve().parents[2])
 PAGES = f"{PROGRAM}/web"
-IGNORED_FIELDS = ("title", "summary", "concepts", "text", "watch_for", "beats", "order", "compare", "positions", "seed")
+IGNORED_FIELDS = ("title", "summary", "concepts", "text", "watch_for", "beats", "order", "compare", "positions", "calibration", "seed")
 """Scenario fields that are not part of the key: display text, the layout, and the seed, which is taken from the run."""
 
 

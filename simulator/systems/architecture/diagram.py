@@ -115,7 +115,7 @@ class ServicePart(Option, title=N_("Service")):
                                about=N_("Deduplicates requests, so a retried request applies its side effect only once."))
     memory_s: float | None = quantity(None, N_("Idempotency key TTL"), "s", ge=0.001, le=86_400 * 90, only_set=True, about=N_(
         "A duplicate that arrives after the key expires is executed again. Empty: keys never expire."))
-    endpoints: list[Endpoint] = quantity([Endpoint()], N_("Endpoints"), min_length=1, max_length=50)
+    endpoints: list[Endpoint] = quantity([Endpoint()], N_("Endpoints"), min_length=1, max_length=120)
     autoscaling: Autoscaling | None = quantity(None, N_("Autoscaling"), only_set=True, about=N_("Empty: a fixed number of instances."))
     rollout: Rollout | None = quantity(None, N_("Rolling deploys"), only_set=True, about=N_("Empty: the service cannot be deployed."))
     price: float = _price()

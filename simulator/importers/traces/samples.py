@@ -1,0 +1,69 @@
+"""Chooses the traced requests that a diagram replays, and splits a request's overlapping calls into sequential lanes."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from math import ceil
+
+from simulator.importers.traces.graph import Endpoint
+from simulator.importers.traces.names import EndpointKey
+from simulator.importers.traces.visits import Activity
+
+MAX_LANES = 64
+_OVERLAP_DIVISOR = 20
+"""A call may start during the last 1/20 of its predecessor, because clocks are coarse."""
+
+
+@dataclass(slots=True)
+class Sample:
+    """A traced request to the endpoint `key`, by its position in that endpoint's samples.
+
+    per_s: the request rate that it stands for. scale: below 1 if it was cut to the time for which its caller waited.
+    """
+
+    key: EndpointKey
+    visit: int
+    per_s: float
+    scale: float = 1.0
+
+
+@dataclass(slots=True)
+class Lane:
+    """Calls that follow each other. `end_ns` counts only the time during which some lane of the request had a call."""
+
+    calls: list[Activity]
+    end_ns: int
+
+
+def representatives(endpoint: Endpoint, visits: Iterable[int], most: int) -> list[int]:
+    """Up to `most` of the visits, at evenly spaced quantiles of their latency (stratified sampling).
+
+    Their number is odd, and with 100 visits or more it is 151 or 251 if `most` allows. Then p50 and p99 each fall in the middle of one
+    sample's share of the requests, and do not jump between two neighbours from run to run. For this, a visit may be used twice.
+    """
+    ordered = sorted(visits, key=lambda visit: endpoint.latency_ns[visit])
+    count = len(ordered)
+    wanted = 251 if count > 151 else 151 if count >= 100 else count if count % 2 else count + 1 if count >= 20 else 4 * count + 1
+    taken = min(most, wanted) if count else 0
+    return [ordered[ceil((rank + 0.5) / taken * count) - 1] for rank in range(taken)]
+
+
+def lanes(calls: Sequence[Activity]) -> list[Lane]:
+    """Distribute calls, sorted by start time, as a worker pool does: each follows the call that ended last before it."""
+    found: list[Lane] = []
+    idle_ns, covered_until = 0, 0
+    for call in calls:
+        idle_ns += max(0, call.start_ns - covered_until)
+        covered_until = max(covered_until, call.end_ns)
+        free = [lane for lane in found if _ends_before(lane.calls[-1], call)]
+        if free or len(found) == MAX_LANES:
+            lane = max(free, key=lambda lane: lane.end_ns) if free else min(found, key=lambda lane: lane.end_ns)
+            lane.calls.append(call)
+            lane.end_ns = max(lane.end_ns, call.end_ns - idle_ns)
+        else:
+            found.append(Lane([call], call.end_ns - idle_ns))
+    return found
+
+
+def _ends_before(first: Activity, second: Activity) -> bool:
+    shorter = min(first.end_ns - first.start_ns, second.end_ns - second.start_ns)
+    return first.end_ns - shorter // _OVERLAP_DIVISOR <= second.start_ns

@@ -1,0 +1,110 @@
+"""The calibration of a diagram that was imported from traces: measured and simulated latencies. It does not affect a run."""
+
+import json
+from collections.abc import Callable, Mapping
+from hashlib import sha256
+from typing import Annotated, Literal
+
+from pydantic import Field
+
+from simulator.engine.words import N_
+from simulator.scenarios.content import Part
+from simulator.scenarios.mistake import Phrase
+
+GOOD, ROUGH = 0.15, 0.4
+"""The largest relative error of p50 and p99 for these verdicts."""
+
+REQUESTS_FOR_P99 = 100
+MAX_ENTRIES = 100
+_RESOLUTION_MS = 0.001
+_MIN_CHECKED_SHARE = 0.9
+
+Verdict = Literal["good", "few", "rough", "poor"]
+Milliseconds = Annotated[float, Field(ge=0, le=1e13)]
+
+_SENTENCES: dict[Verdict, str] = {
+    "good": N_("The imported diagram reproduces the traced latencies: p50 and p99 are off by at most {error} %. It replays samples of the "
+               "same traces, so this checks the diagram at the traced load, not its capacity."),
+    "few": N_("Too few traces to measure p99: that takes {needed} requests to an endpoint, and the file has {requests} in total. p50 of "
+              "the imported diagram is off by at most {error} %. Do not rely on its tail latencies."),
+    "rough": N_("The imported diagram only roughly matches the traces: {figure} of {name} is off by {error} %. Use it to compare "
+                "alternatives, not to predict latencies."),
+    "poor": N_("The imported diagram does not match the traces: {figure} of {name} is off by {error} %. Its latencies are unreliable."),
+}
+_UNCHECKED = N_("The imported diagram could not be checked against the traces, because too few of its requests finished in the calibration "
+                "run. Its latencies are unreliable.")
+
+
+class Latencies(Part):
+    """p99 is missing if there are too few traces to measure it. Both are missing if no simulated request finished."""
+
+    p50_ms: Milliseconds | None = None
+    p99_ms: Milliseconds | None = None
+
+
+class Entry(Part):
+    """An endpoint at which traces begin, and their number."""
+
+    name: str = Field(max_length=201)
+    requests: int = Field(ge=1, le=1_000_000_000)
+    measured: Latencies
+    simulated: Latencies
+
+    @property
+    def errors(self) -> dict[str, float]:
+        """The relative error of each figure that both sides have. A difference of a microsecond is none."""
+        pairs = {"p50": (self.measured.p50_ms, self.simulated.p50_ms), "p99": (self.measured.p99_ms, self.simulated.p99_ms)}
+        return {figure: abs(simulated - measured) / max(measured, _RESOLUTION_MS) * (abs(simulated - measured) > _RESOLUTION_MS)
+                for figure, (measured, simulated) in pairs.items() if measured is not None and simulated is not None}
+
+    @property
+    def deviates(self) -> bool:
+        """Whether a figure is off by more than GOOD."""
+        return any(error > GOOD for error in self.errors.values())
+
+    @property
+    def verdict(self) -> Verdict:
+        """The verdict on this endpoint alone."""
+        if self.deviates:
+            return "poor" if max(self.errors.values()) > ROUGH else "rough"
+        return "good" if "p99" in self.errors else "few"
+
+
+class TraceCalibration(Part):
+    """`diagram` is the fingerprint of the options as they were imported, and `requests` the number of traced root requests."""
+
+    diagram: str = Field(max_length=16)
+    requests: int = Field(ge=1, le=1_000_000_000)
+    entries: list[Entry] = Field(min_length=1, max_length=MAX_ENTRIES)
+
+    def worst(self) -> tuple[float, str, str]:
+        """The largest error, with its figure and endpoint."""
+        return max(((error, figure, entry.name) for entry in self.entries for figure, error in entry.errors.items()), default=(0.0, "", ""))
+
+    def judged(self) -> tuple[Verdict, Phrase]:
+        """The worst verdict on any endpoint. It is good only if nine in ten requests go to endpoints whose p99 was checked."""
+        error, figure, name = self.worst()
+        verdict: Verdict = "poor" if error > ROUGH else "rough" if error > GOOD else "good"
+        if verdict == "good" and sum(entry.requests for entry in self.entries if not entry.errors) > self.requests / 2:
+            return "poor", Phrase(_UNCHECKED)
+        if verdict == "good" and sum(entry.requests for entry in self.entries if "p99" in entry.errors) < _MIN_CHECKED_SHARE * self.requests:
+            verdict = "few"
+        return verdict, Phrase(_SENTENCES[verdict], error=f"{100 * error:,.0f}", figure=figure, name=name, needed=REQUESTS_FOR_P99,
+                               requests=f"{self.requests:,}")
+
+
+def fingerprint(config: object) -> str:
+    """A short hash of a scenario's canonical options. A whole number counts the same with and without a decimal point."""
+    text = json.dumps(json.loads(json.dumps(config), parse_int=float), sort_keys=True)
+    return sha256(text.encode()).hexdigest()[:16]
+
+
+def calibration_report(document: Mapping[str, object], render: Callable[[Phrase], str]) -> dict[str, object] | None:
+    """The calibration in a parsed scenario's JSON, with its verdicts; None if it has none. `changed`: the diagram has been edited since."""
+    if not document.get("calibration"):
+        return None
+    calibration = TraceCalibration.model_validate(document["calibration"])
+    verdict, sentence = calibration.judged()
+    return {"verdict": verdict, "trusted": verdict == "good", "sentence": render(sentence), "tolerance": GOOD,
+            "changed": calibration.diagram != fingerprint(document["config"]), "requests": calibration.requests,
+            "entries": [entry.model_dump() | {"verdict": entry.verdict} for entry in calibration.entries]}
