@@ -147,7 +147,21 @@ class ViolationReport(TypedDict):
     event: int
 
 
-class Summary(Verdicts):
+class UserRequests(TypedDict):
+    """The finished requests of the clients that are not malicious, and their p99 in ms."""
+
+    ok: int
+    fail: int
+    p99: float | None
+
+
+class UsersReport(TypedDict, total=False):
+    """Present only if there are malicious clients."""
+
+    users: UserRequests
+
+
+class Summary(UsersReport, Verdicts):
     """The results of a run. Requests count if they were sent after the warm-up."""
 
     events: int

@@ -5,7 +5,7 @@ import numpy as np
 from simulator.engine import ENGINE_VERSION
 from simulator.engine.clock import MS, NEVER, S
 from simulator.engine.words import N_
-from simulator.parts.jit.tables import Floats
+from simulator.parts.jit.tables import Bools, Floats
 from simulator.parts.load.histogram import Histogram
 from simulator.systems.architecture.attacks import threat_metrics
 from simulator.systems.architecture.breakers import breaker_metrics
@@ -24,6 +24,7 @@ from simulator.systems.architecture.result_types import (
     QueueSummary,
     RequestSummary,
     Summary,
+    UsersReport,
     metric,
 )
 from simulator.systems.architecture.run import Run
@@ -60,6 +61,7 @@ def summary(run: Run) -> Summary:
         "span_s": span_s,
         "engine_version": ENGINE_VERSION,
         "digest": run.trace.digest() if run.keep else None,
+        **_users(state),
     }
 
 
@@ -71,7 +73,15 @@ def percentiles_ms(histogram: Histogram) -> Percentiles:
     return Percentiles(mean=histogram.mean / MS, p50=p50, p90=p90, p99=p99)
 
 
-def _latency(state: State, type_ids: slice) -> Latency:
+def _users(state: State) -> UsersReport:
+    is_user = state.clients["hostile"][state.request_types["client"]] == 0
+    if is_user.all():
+        return {}
+    outcomes = state.outcomes[is_user].sum(axis=0)
+    return {"users": {"ok": int(outcomes[Outcome.OK]), "fail": int(outcomes[Outcome.OK + 1:].sum()), "p99": _latency(state, is_user)["p99"]}}
+
+
+def _latency(state: State, type_ids: slice | Bools) -> Latency:
     types = state.request_types[type_ids]
     shortest, longest = int(types["latency_min"].min(initial=NEVER)), int(types["latency_max"].max(initial=0))
     histogram = Histogram(state.histogram[type_ids].sum(axis=0), shortest, longest)

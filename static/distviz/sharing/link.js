@@ -69,6 +69,7 @@ export async function copyLink(desk) {
 /** Resolves to whether the link was copied. If not, it is shown in a toast. */
 async function copy(desk) {
   const link = String(desk.address());
+  desk.workbench?.runner.keep();
   const done = await copied(link);
   if (!done) desk.toast(t("The browser blocked clipboard access. The link is: {link}", { link }));
   return done;

@@ -6,14 +6,15 @@ import { t } from "../lib/text.js";
 import { actionAt } from "./actions.js";
 import { enginesOf } from "../results/engine_versions.js";
 
-export function Trail({ desk, acting }) {
+/** A workbench gives its own `title`, controls beside it as `children`, and a `note` after the seed. */
+export function Trail({ desk, acting, title, note, children }) {
   const { run } = desk.lanes.value[0];
   const comparison = desk.comparison.value;
   return html`<div class="trail">
-    <h1>${comparison?.title || run.title}</h1>
+    <h1>${title || comparison?.title || run.title}</h1>${children}
     ${Number.isInteger(run.branch_at_ns) && html`<${Branch} desk=${desk} acting=${acting} run=${run} />`}
     <${Engine} desk=${desk} run=${run} />
-    <span class="quiet-text small trail-seed">${t("seed {seed}", { seed: run.seed })}</span>
+    <span class="quiet-text small trail-seed">${t("seed {seed}", { seed: run.seed })}${note && ` · ${note}`}</span>
   </div>`;
 }
 

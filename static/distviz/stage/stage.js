@@ -1,6 +1,6 @@
 // The stage: one lane for a Run, two to four for a Comparison, under one cursor and one selection.
 
-import { effect, html, render, signal, useEffect, useMemo, useState } from "../lib/html.js";
+import { effect, html, render, signal, useEffect } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { listen } from "../lib/keys.js";
 import { urlSeconds } from "../lib/format.js";
@@ -49,6 +49,7 @@ export function start(root, data, kernel) {
   setFieldLabels(kernel.fieldLabels?.());
   setRewordedSentences(data.reworded);
   const desk = new Desk(kernel.prepare?.(data) ?? data, kernel);
+  desk.inspecting = signal(matchMedia(WIDE).matches);
   desk.story = new Story(desk, data.beats ?? []);
   const asked = data.asked ?? new URLSearchParams(location.search);
   const heard = {
@@ -130,8 +131,7 @@ function panelsOf({ kernel }) {
 }
 
 function Stage({ desk, acting, pictures }) {
-  const wide = useMedia(WIDE);
-  const inspecting = useMemo(() => signal(wide), []);
+  const { inspecting } = desk;
   const lanes = desk.lanes.value;
   const panels = panelsOf(desk);
   // On a narrow screen the inspector is a sheet that comes up for what was selected.
@@ -239,15 +239,4 @@ function Views({ desk, acting, pictures }) {
     ${view("results", current === "results" && guarded(Results, { lanes: desk.lanes, cursor, kernel, system, open: (row) => desk.explain(row), experiment: experimentOf(desk), readOnly: desk.readOnly }))}
     ${view("log", current === "log" && html`<${Log} desk=${desk} />`)}
   </div>`;
-}
-
-function useMedia(query) {
-  const media = useMemo(() => matchMedia(query), [query]);
-  const [matches, setMatches] = useState(media.matches);
-  useEffect(() => {
-    const changed = () => setMatches(media.matches);
-    media.addEventListener("change", changed);
-    return () => media.removeEventListener("change", changed);
-  }, [media]);
-  return matches;
 }

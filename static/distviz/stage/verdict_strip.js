@@ -47,7 +47,7 @@ function nextStep(desk, acting, { next, remedy, leader, level }) {
   const results = desk.tab.value === "results" ? null : { title: t("View results"), run: () => (desk.tab.value = "results") };
   if (desk.lanes.value.length > 1) return results;
   const [other] = alternatives(desk);
-  if (other) return { title: alternativeText(other), run: () => compareWith(desk, other) };
+  if (other && !desk.workbench?.edited) return { title: alternativeText(other), run: () => compareWith(desk, other) };
   if (barred(desk)) return null;
   if (remedy) return { title: remedy.title, run: () => acting.act(remedy.action) };
   if (level && !desk.workbench) return results;

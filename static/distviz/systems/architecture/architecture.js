@@ -1,4 +1,4 @@
-// The stage of an architecture: components in layers, each with its instances, and the bottleneck.
+// The stage of an architecture: a card for each component, with its live figures. workbench.js adds editing.
 
 import { moment } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
@@ -30,7 +30,13 @@ const Outcome = new LazyModule(() => import("./results.js")).component("Outcome"
 
 /** See stage/adapters.js. */
 export function adapt(kernel) {
-  return { findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, Outcome, OperationDetails: Waterfall };
+  return { findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, Outcome, OperationDetails: Waterfall, selectionOf };
+}
+
+/** A card or an arrow stands for the first instances of its components. */
+function selectionOf(hit) {
+  if (hit?.arrow) return { link: hit.arrow.map((name) => `${name}-0`).join("->") };
+  return hit?.component ? { node: `${hit.component}-0` } : hit;
 }
 
 export const fieldLabels = () => ({

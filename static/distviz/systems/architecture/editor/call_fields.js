@@ -3,8 +3,8 @@
 import { html } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
 import { Field, idOf } from "../../../controls/fields.js";
-import { endpointsOf } from "./calls.js";
-import { connectionError } from "./edits.js";
+import { endpointsOf, isLookAside } from "./calls.js";
+import { connectionError } from "./connections.js";
 
 /** The fields of the call at `path`. `node`: its schema; `caller`: the name of the component that makes it. */
 export function CallFields({ form, node, path, parts, caller }) {
@@ -18,6 +18,7 @@ export function CallFields({ form, node, path, parts, caller }) {
   return html`
     ${field(targetKey, targets, t("Choose one"), setTarget)}
     ${"endpoint" in node.properties && (endpoints.length > 1 || call.endpoint) && field("endpoint", endpoints, t("first endpoint"))}
+    ${(call.cache || parts.some(isLookAside)) && field("cache", parts.filter(isLookAside).map(({ name }) => name), t("none"))}
     ${field("queue", ofKind("queue"), t("Choose one"))}
     ${field("undo", endpoints, t("nothing"))}`;
 }

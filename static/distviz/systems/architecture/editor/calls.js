@@ -7,6 +7,7 @@ const LEAVES = ["store", "clients"];
 /** The component with each call {part, endpoint, ...} replaced by change(call). A null result removes the call, and any step that this
  *  empties. */
 export function withCalls(component, change) {
+  if (component.routes?.length) return withRoutes(component, component.routes.map((route) => changedRoute(route, change)).filter(Boolean));
   if ("target" in component) {
     const call = change({ part: component.target, endpoint: component.endpoint ?? "" });
     return { ...component, target: call?.part ?? "", ...("endpoint" in component && { endpoint: call?.endpoint ?? "" }) };
@@ -16,12 +17,31 @@ export function withCalls(component, change) {
   return component.kind === "function" ? { ...component, steps: changedSteps(component.steps, change) } : component;
 }
 
+function changedRoute(route, change) {
+  const call = change({ part: route.target, endpoint: route.endpoint ?? "" });
+  return call && { ...route, target: call.part, endpoint: call.endpoint };
+}
+
+/** A single route without a path or endpoint is a plain target. */
+export function withRoutes(component, routes) {
+  const plain = routes.length === 1 && !routes[0].path && !routes[0].endpoint;
+  return { ...component, target: plain ? routes[0].target : "", routes: plain ? [] : routes };
+}
+
+/** A cache-aside call has two targets. Without its cache it is a plain call, and without its main target a plain lookup. */
+function changedCall(step, change) {
+  const { cache, ...call } = step;
+  const [lookup, main] = [cache && change({ part: cache, endpoint: "" }), change(call)];
+  if (!lookup) return main;
+  return main ? { ...main, cache: lookup.part } : { ...call, part: lookup.part, endpoint: "" };
+}
+
 function changedSteps(steps, change) {
   return steps.map((step) => changedStep(step, change)).filter(Boolean);
 }
 
 function changedStep(step, change) {
-  if (step.do === "call") return change(step);
+  if (step.do === "call") return changedCall(step, change);
   if (step.do === "saga") return unlessEmptied(step, "steps", step.steps.map(change).filter(Boolean));
   if (step.do === "publish") return changedPublication(step, change);
   if (step.do !== "together") return step;
@@ -50,34 +70,48 @@ export function callsOf(component) {
   return found.filter((call) => call.part);
 }
 
-/** The default target of clients: the first component that is not a client, or undefined. */
-export function defaultTarget(components) {
-  return components.find(({ kind }) => kind !== "clients")?.name;
+/** In a document, clients without requests call the first other component. This writes those calls out. */
+export function withExplicitRequests(components) {
+  const part = components.find(({ kind }) => kind !== "clients")?.name;
+  return components.map((component) => (part && component.kind === "clients" && !component.asks.length ? { ...component, asks: [{ part, endpoint: "", share: 1 }] } : component));
 }
 
-/** Whether the component is a client without calls, which uses the default target. */
-export function usesDefaultTarget(component) {
-  return component.kind === "clients" && component.asks.length === 0;
+/** Whether the component is a cache that its callers fill themselves. */
+export function isLookAside(component) {
+  return component?.kind === "cache" && !component.target;
+}
+
+/** The distinct paths of a proxy's routes. */
+export function pathsOf(component) {
+  return [...new Set((component.routes ?? []).map(({ path }) => path).filter(Boolean))];
+}
+
+/** The names of `roots` and of all components that they call, directly or not. */
+export function reachedFrom(roots, components) {
+  const reached = new Set(roots);
+  const byName = new Map(components.map((component) => [component.name, component]));
+  for (const name of reached) for (const { part } of callsOf(byName.get(name))) if (byName.has(part)) reached.add(part);
+  return reached;
 }
 
 /** The distinct names of the components that `component` calls. */
 export function calleesOf(component, components) {
-  const names = usesDefaultTarget(component) ? [defaultTarget(components)] : callsOf(component).map((call) => call.part);
-  return [...new Set(names)].filter((name) => components.some((other) => other.name === name));
+  return [...new Set(callsOf(component).map((call) => call.part))].filter((name) => components.some((other) => other.name === name));
 }
 
 /** The endpoints of the component `name`. */
 export function endpointsOf(name, components) {
   const component = components.find((other) => other.name === name);
   if (component?.kind === "service") return component.endpoints.map((endpoint) => endpoint.name);
-  if (PROXIES.includes(component?.kind)) return endpointsOf(component.target, components.filter((other) => other !== component));
-  return OFFERED[component?.kind] ?? [];
+  if (!PROXIES.includes(component?.kind)) return OFFERED[component?.kind] ?? [];
+  const fallback = component.target || component.routes?.find(({ path }) => !path)?.target;
+  return [...new Set([...endpointsOf(fallback, components.filter((other) => other !== component)), ...pathsOf(component)])];
 }
 
 /** The names of the component `name` and of all proxies in front of it. */
 export function withProxies(name, components) {
   const found = [name];
-  for (const front of found) found.push(...components.filter((component) => PROXIES.includes(component.kind) && component.target === front && !found.includes(component.name)).map((component) => component.name));
+  for (const front of found) found.push(...components.filter((component) => PROXIES.includes(component.kind) && calleesOf(component, components).includes(front) && !found.includes(component.name)).map((component) => component.name));
   return found;
 }
 

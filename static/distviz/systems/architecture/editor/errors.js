@@ -1,32 +1,52 @@
-// Collects the validation errors of a diagram.
+// Collects the validation errors of a diagram, and finds the component that each one is about.
 
 import { chosen, union, unwrap } from "../../../lib/schema.js";
+import { t } from "../../../lib/text.js";
 
-/** [{path, sentence, name, title}] below `path`, the component list with the schema `node`: the server's errors, plus local ones after
- *  a submit. */
-export function componentErrors(form, path, node) {
-  const refused = [...form.refused.value].map(([at, sentence]) => ({ path: at, sentence }));
-  const seen = form.tried.value ? form.problems() : [];
-  return [...refused, ...seen].filter(({ path: at }) => at.startsWith(`${path}.`))
-    .map((error) => {
-      const [place, ...inside] = error.path.slice(path.length + 1).split(".");
-      const component = form.get(path)[place];
-      return { ...error, name: component?.name, title: titleAt(node.items, form.root, component, inside) };
-    });
+const SEPARATORS = /->|[,|]/; // of links and partitions, in the targets of actions
+
+/** [{path, sentence, selection, title}]: the server's errors, plus local ones after a submit. `selection` leads to the field. */
+export function diagramErrors({ form, paths, node }) {
+  const refused = [...form.refused.value].map(([path, sentence]) => ({ path, sentence }));
+  const below = (path, list) => (path.startsWith(`${list}.`) ? path.slice(list.length + 1).split(".") : []);
+  return [...refused, ...(form.tried.value ? form.problems() : [])].map((error) => {
+    const [index, ...keys] = below(error.path, paths.parts);
+    const [component, link] = [form.get(paths.parts)[index], form.get(paths.links)[below(error.path, paths.links)[0]]];
+    if (component) return { ...error, selection: { components: [component.name] }, title: keys.length ? schemaAt(node.items, form.root, component, keys)?.node.title : "" };
+    return { ...error, selection: link ? { arrow: [link.source, link.target] } : null };
+  });
 }
 
-/** The schema title of the option that `keys` lead to from `value`; "" for `value` itself. */
-function titleAt(raw, root, value, keys) {
-  const { node } = unwrap(raw, root);
-  const both = union(node, root);
-  const { properties, items, title = "" } = both ? chosen(both, value).node : node;
-  const [key, ...rest] = keys;
-  if (key === undefined) return title;
+/** name -> the first error of each component or of the links that start at it. */
+export function errorsByComponent(editor) {
+  const errors = diagramErrors(editor).filter(({ selection }) => selection).reverse();
+  return new Map(errors.map((error) => [(error.selection.components ?? error.selection.arrow)[0], errorText(error)]));
+}
+
+/** The sentence of an error, after the title of its field. */
+export function errorText({ path, sentence, title }) {
+  const text = sentence.replace(`${path}: `, "");
+  return title ? t("{title}: {lane}", { title, lane: text }) : text;
+}
+
+/** {node, nullable} of the option that `keys` lead to from `value`, or null if there is no such option. */
+export function schemaAt(raw, root, value, [key, ...rest]) {
+  const found = unwrap(raw, root);
+  if (key === undefined) return found;
+  const both = union(found.node, root);
+  const { properties, items } = both ? chosen(both, value).node : found.node;
   const next = items ?? properties?.[key];
-  return next ? titleAt(next, root, value?.[key], rest) : title;
+  return next ? schemaAt(next, root, value?.[key], rest) : null;
 }
 
 /** Whether there is an error at or below `path`, so that a collapsed section must open. */
 export function hasError(form, path) {
   return [...form.refused.value.keys(), ...(form.tried.value ? form.problems().map((problem) => problem.path) : [])].some((at) => at === path || at.startsWith(`${path}.`));
+}
+
+/** Why `name` cannot be used beside `others`, or "". The names of endpoints may contain any character. */
+export function nameError(name, others, isComponent = true) {
+  if (!name) return t("This must not be empty.");
+  if (isComponent && SEPARATORS.test(name)) return t("A name cannot contain a comma, “|” or “->”.");
+  return others.includes(name) ? t("The name “{name}” is already in use.", { name }) : "";
 }

@@ -1,28 +1,41 @@
 // Views of the form for one component or link. Their changes can be undone, and their base value is that of the same component or link.
 
-import { complete, get, same, set } from "../../../lib/schema.js";
+import { complete, get, same, set, unwrap } from "../../../lib/schema.js";
+import { withCores } from "./defaults.js";
+import { update } from "./edits.js";
 
-/** The form for the component at `index` in the list at `path`. `put(list, field)` replaces the list. */
-export function componentForm(form, path, index, put) {
-  const [view, home] = [Object.create(form), `${path}.${index}`];
-  const { name, kind } = form.get(home);
-  const before = form.baseAt(path)?.findIndex((component) => component.name === name && component.kind === kind) ?? -1;
-  view.set = (fieldPath, value) => put(set(form.get(path), fieldPath.slice(path.length + 1), value), fieldPath);
-  view.baseAt = (fieldPath) => (before < 0 ? undefined : form.baseAt(`${path}.${before}${fieldPath.slice(home.length)}`));
-  return view;
+/** {form, path} for the component `name`. A value that the user sets is no longer a guess. */
+export function componentForm(editor, name) {
+  const { form, paths } = editor;
+  const component = editor.component(name);
+  const path = `${paths.parts}.${editor.diagram.value.parts.indexOf(component)}`;
+  const before = form.baseAt(paths.parts)?.find((other) => other.name === name && other.kind === component.kind);
+  const view = Object.create(form);
+  const inside = (object, at) => get({ object }, `object${at.slice(path.length)}`);
+  view.get = (at) => (`${at}.`.startsWith(`${path}.`) ? inside(component, at) : form.get(at));
+  view.baseAt = (at) => inside(before, at);
+  view.set = (at, value) => {
+    const field = at.slice(path.length + 1);
+    const changed = field === "cores" ? withCores(component, value) : field ? set(component, field, value) : value;
+    const guessed = (changed.guessed ?? []).filter((option) => option !== field.split(".")[0]);
+    editor.apply(update(editor.current, name, () => ({ ...changed, guessed })), undefined, at);
+  };
+  return { form: view, path };
 }
 
-/** {form, path} for the link between `ends`, {source, target}. The link is stored only once it differs from the defaults. `node`: the
- *  schema of the list at `path`. */
-export function linkForm(form, path, node, ends, put) {
+/** {form, path, node} for the link from `source` to `target`. The link is stored only once it differs from the defaults. */
+export function linkForm(editor, source, target) {
+  const { form, paths: { links: path } } = editor;
+  const { items } = unwrap(form.root.properties.links, form.root).node;
   const view = Object.create(form);
-  const defaults = complete(node.items, form.root, ends);
-  const between = ({ source, target }) => source === ends.source && target === ends.target;
+  const whole = (link) => complete(items, form.root, link);
+  const defaults = whole({ source, target });
+  const between = (link) => link.source === source && link.target === target;
   const links = () => (form.get(path).some(between) ? form.get(path) : [...form.get(path), defaults]);
   const inside = (fieldPath) => fieldPath.slice(path.length + 1);
   const before = form.baseAt(path)?.find(between) ?? defaults;
   view.get = (fieldPath) => (fieldPath.startsWith(`${path}.`) ? get(links(), inside(fieldPath)) : form.get(fieldPath));
-  view.set = (fieldPath, value) => put(set(links(), inside(fieldPath), value).filter((link) => !same(link, defaults)), fieldPath);
+  view.set = (fieldPath, value) => editor.apply({ ...editor.current, links: set(links(), inside(fieldPath), value).map(whole).filter((link) => !same(link, defaults)) }, undefined, fieldPath);
   view.baseAt = (fieldPath) => get({ before }, ["before", ...inside(fieldPath).split(".").slice(1)].join("."));
-  return { form: view, path: `${path}.${links().findIndex(between)}` };
+  return { form: view, path: `${path}.${links().findIndex(between)}`, node: unwrap(items, form.root).node };
 }

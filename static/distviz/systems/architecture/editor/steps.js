@@ -9,7 +9,7 @@ import { idOf } from "../../../controls/fields.js";
 import { CallFields } from "./call_fields.js";
 import { hasError } from "./errors.js";
 
-const DEDICATED_FIELDS = ["part", "endpoint", "undo", "queue", "branches", "steps"]; // options with dedicated fields
+const DEDICATED_FIELDS = ["part", "endpoint", "undo", "queue", "cache", "branches", "steps"]; // options with dedicated fields
 
 /** The step list at `path`. `node`: its schema; `shared`: {parts, caller, Options}. */
 export function Steps({ form, node, path, label, shared }) {
@@ -57,7 +57,7 @@ function Remove({ title, index, remove }) {
 /** A short summary of a step. */
 function brief(step) {
   const texts = {
-    call: () => [step.part, step.endpoint].filter(Boolean).join(" / "),
+    call: () => [step.cache, [step.part, step.endpoint].filter(Boolean).join(" / ")].filter(Boolean).join(" → "),
     together: () => step.branches.map((branch) => branch.map(brief).filter(Boolean).join(" → ")).filter(Boolean).join(" + "),
     publish: () => [step.part, step.queue].filter(Boolean).join(" + "),
     saga: () => step.steps.map(({ part }) => part).filter(Boolean).join(" → "),

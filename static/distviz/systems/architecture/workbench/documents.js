@@ -1,0 +1,67 @@
+// The scenario documents of the workbench: the draft that is edited, and the part of it that runs.
+
+import { complete } from "../../../lib/schema.js";
+import { t } from "../../../lib/text.js";
+import { runnable } from "../editor/completeness.js";
+
+const DURATION_S = 60;
+/** Fields that describe one particular setup, and would be wrong after an edit. */
+const OUTDATED_BY_EDITS = ["beats", "keep_beats", "compare", "summary", "order"];
+const DRAFT_KEY = "distviz-diagram";
+
+/** The page's data. An empty workbench gets a stand-in for its run, which has no id and no segments. */
+export function withBlankRun(data) {
+  if (data.runs.length) return data;
+  const config = { ...complete(data.system.schema, data.system.schema, {}), parts: [] };
+  const document = { format: "distviz-scenario/1", system: data.system.key, title: t("My system"), seed: 1, duration_s: DURATION_S, warm_up_s: 0, actions: [], config };
+  const run = {
+    id: null, state: "done", title: document.title, system: data.system.key, seed: 1, duration_ns: DURATION_S * 1e9, window_ns: 1e9, sample_ns: 5e7, segments: 0, progress_ns: 0,
+    parent: null, branch_at_ns: null, journal: [], actions: [], config, positions: null, nodes: [], chosen: [], summary: null, error: null, older: null, change: null, can_act: false,
+  };
+  return { ...data, runs: [run], trial: { scenario: null, document, lanes: [], suggested: false } };
+}
+
+/** The document of `run`, with the faults that were injected among its actions. `source`: the document of it or of its parent. */
+export function documentOf(run, source) {
+  const actions = [...run.actions, ...run.journal].sort((a, b) => a.at_ns - b.at_ns);
+  const document = Object.fromEntries(Object.entries(source).filter(([key]) => !OUTDATED_BY_EDITS.includes(key)));
+  return { ...document, title: run.title, seed: run.seed, actions, positions: run.positions ?? undefined };
+}
+
+/** The document without the components that cannot run yet, or null if nothing can. `diagram`: that of the editor. */
+export function runnableDocument(document, diagram) {
+  const rest = runnable(diagram);
+  if (!rest) return null;
+  const { parts, links, threats, actions } = rest;
+  return { ...document, actions, positions: positionsOf(diagram), config: { ...document.config, parts, links, ...(threats && { threats }) } };
+}
+
+/** The positions of the diagram's present components. */
+export function positionsOf({ parts, positions }) {
+  return Object.fromEntries(Object.entries(positions).filter(([name]) => parts.some((component) => component.name === name)));
+}
+
+/** The fields that decide the results. */
+export function setupOf({ config, actions, seed, duration_s, warm_up_s, objective }, schema) {
+  return { config: complete(schema, schema, config), actions, seed, duration_s, warm_up_s, objective: objective ?? null };
+}
+
+/** Keeps a draft in this browser, so that components that cannot run yet survive a reload. `id`: of the run on the stage, or null. */
+export function keepDraft(id, document) {
+  withStorage((storage) => storage.setItem(DRAFT_KEY, JSON.stringify({ id, document })));
+}
+
+/** The draft that belongs to the run `id`, or null. */
+export function keptDraft(id) {
+  const kept = withStorage((storage) => JSON.parse(storage.getItem(DRAFT_KEY)));
+  return kept?.id === id ? kept.document : null;
+}
+
+function withStorage(use) {
+  try {
+    return use(sessionStorage);
+  } catch (error) {
+    if (error instanceof DOMException) return null; // storage is switched off or full
+    throw error;
+  }
+}

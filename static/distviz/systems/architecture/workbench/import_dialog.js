@@ -1,0 +1,80 @@
+// Imports a file that was dropped on the canvas, and opens its run. For traces, it first asks for what they do not record.
+
+import { html, useEffect, useRef, useState } from "../../../lib/html.js";
+import { Refusal, ask, upload } from "../../../lib/rest.js";
+import { t } from "../../../lib/text.js";
+import { readJson } from "../../../controls/file_transfer.js";
+
+export function ImportDialog({ workbench, file }) {
+  const dialog = useRef(null);
+  const [aborter] = useState(() => new AbortController());
+  const [{ asking, busy, error }, setState] = useState({ busy: true });
+  const attempt = async (work) => {
+    setState({ asking, busy: true });
+    try {
+      setState(await work(aborter.signal));
+    } catch (failure) {
+      if (failure instanceof Refusal) setState({ asking, error: failure.message });
+      else if (failure.name !== "AbortError") throw failure;
+    }
+  };
+  useEffect(() => {
+    dialog.current.showModal();
+    attempt((signal) => begin(file, workbench.desk.system, signal));
+  }, []);
+  const close = () => {
+    aborter.abort();
+    workbench.file.value = null;
+  };
+  const submit = (event) => {
+    event.preventDefault();
+    const fields = Object.fromEntries(new FormData(event.target));
+    attempt((signal) => importAndOpen(file, fields, signal));
+  };
+  return html`<dialog class="dialog" ref=${dialog} onClose=${close} aria-labelledby="import-heading"><form class="stack" onSubmit=${submit}>
+    <h2 id="import-heading">${t("Import {name}", { name: file.name })}</h2>
+    ${asking && html`<${TraceFields} />`}
+    ${error && html`<p class="note error" role="alert">${error}</p>`}
+    ${busy && html`<p role="status">${t("Reading the file…")}</p>`}
+    <div class="row">${asking && html`<button class="button primary" disabled=${busy}>${t("Import")}</button>`}
+      <button type="button" class="button" onClick=${() => dialog.current.close()}>${error && !asking ? t("Close") : t("Cancel")}</button></div>
+  </form></dialog>`;
+}
+
+function TraceFields() {
+  const field = (name, label, help) => html`<div class="field"><label for="import-${name}">${label}</label>
+    <input class="input" id="import-${name}" name=${name} autocomplete="off" spellcheck=${false} aria-describedby="import-${name}-help" />
+    <p class="field-help" id="import-${name}-help">${help}</p></div>`;
+  return html`<p>${t("Traces do not record these two values. Whatever you leave empty is guessed, and marked as a guess on the canvas.")}</p>
+    ${field("cores", t("Cores"), t("The total of each service: one number, or numbers by name, as in orders=4, payments=2."))}
+    ${field("sampling_rate", t("Sampling rate"), t("The share of requests that were traced, as in 10% or 0.1."))}`;
+}
+
+/** Resolves to the dialog's next state. */
+async function begin(file, system, signal) {
+  const [document] = await readJson(file);
+  if (document?.format === "distviz-scenario/1") {
+    if (document.system !== system.key) throw new Refusal(t("This file is not a scenario for {system}.", { system: system.title }));
+    return open({ document }, signal);
+  }
+  const preview = await upload("/api/recordings/preview/", formOf({ file }), { signal }).catch((error) => {
+    if (!(error instanceof Refusal)) throw error; // else the import says what is wrong with the file as an architecture
+  });
+  return preview?.format === "traces" ? { asking: true } : importAndOpen(file, {}, signal);
+}
+
+async function importAndOpen(file, fields, signal) {
+  const { key } = await upload("/api/recordings/architecture/", formOf({ file, ...fields }), { signal });
+  return open({ scenario: key }, signal);
+}
+
+async function open(source, signal) {
+  location.assign((await ask("POST", "/api/runs/", source, { signal })).url);
+  return { busy: true };
+}
+
+function formOf(fields) {
+  const form = new FormData();
+  for (const [name, value] of Object.entries(fields)) form.append(name, value);
+  return form;
+}

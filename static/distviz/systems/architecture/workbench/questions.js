@@ -1,0 +1,31 @@
+// The one-click questions on the workbench. Their module is loaded once there is a run to ask about.
+
+import { html } from "../../../lib/html.js";
+import { t } from "../../../lib/text.js";
+import { Guard } from "../../../controls/error_boundary.js";
+import { LazyModule } from "../../../controls/lazy.js";
+
+const questions = new LazyModule(() => import("../questions/panel.js"));
+const Panel = questions.component("Questions");
+
+/** `component`: a name, or null for the whole system. */
+export function Questions({ workbench, component }) {
+  const scenario = workbench.wanted.value;
+  if (workbench.desk.blank || !scenario || (component && !scenario.config.parts.some(({ name }) => name === component))) return null;
+  const given = { scenario, component, stale: workbench.stale.value, apply: (config) => workbench.applyConfig(config) };
+  return html`<${Guard} View=${Panel} given=${given} title=${t("Questions")} />`;
+}
+
+/** Starts the question `key`, and shows the panel in which its answer appears. */
+export async function askAbout(workbench, key, component) {
+  workbench.show(component ? { components: [component] } : null);
+  await questions.load();
+  await questions.exports?.ask(key, workbench.wanted.peek(), component);
+}
+
+/** The questions as commands of a menu. */
+export async function questionCommands(workbench, component) {
+  if (workbench.stale.peek()) return [];
+  await questions.load();
+  return (questions.exports?.questionsFor(workbench.wanted.peek(), component) ?? []).map(({ key, title }) => ({ title, run: () => askAbout(workbench, key, component) }));
+}

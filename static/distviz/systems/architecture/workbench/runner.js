@@ -1,0 +1,117 @@
+// Reruns the diagram after an edit, and puts the new run on the stage once it covers the cursor. Moves and renames are saved without a rerun.
+
+import { batch, signal } from "../../../lib/html.js";
+import { ask } from "../../../lib/rest.js";
+import { same } from "../../../lib/schema.js";
+import { addressOf } from "../../../stage/branching.js";
+import { isGoing } from "../../../stage/run_progress.js";
+import { lanesOf } from "../../../stage/stage_state.js";
+import { setupOf } from "./documents.js";
+
+export class Runner {
+  /** Whether a run or a save is on its way. */
+  busy = signal(false);
+  /** The ids of the runs that an edit made and that nobody can have a link to. The next edit deletes them, so that they do not pile up. */
+  #transient = new Set();
+  #wanted = null;
+  #coming = null;
+  #sending = false;
+
+  /** `events`: {running(): the document of the run on the stage, entering(run, document), refused(error, document)}. */
+  constructor(desk, acting, events) {
+    Object.assign(this, { desk, acting, events });
+    addEventListener("blur", () => this.keep()); // the user may have copied the address
+  }
+
+  get #run() {
+    return this.desk.lanes.peek()[0].run;
+  }
+
+  /** Brings the stage up to date with `document`. null gives up whatever is on its way. */
+  async follow(document) {
+    this.#wanted = document;
+    if (this.#sending) return;
+    this.#sending = this.busy.value = true;
+    for (let sent; sent !== this.#wanted;) await this.#send((sent = this.#wanted));
+    this.#sending = false;
+    this.busy.value = Boolean(this.#coming);
+    this.stored();
+  }
+
+  async #send(document) {
+    const setup = (of) => of && setupOf(of, this.desk.system.schema);
+    if (this.#coming && !same(setup(document), setup(this.#coming.document))) this.#abandon();
+    if (!document) return;
+    try {
+      if (this.#coming) this.#coming.lane.run = await this.#saveLayout(this.#coming.lane.run, document);
+      else if (same(setup(document), setup(this.events.running()))) this.desk.news(await this.#saveLayout(this.#run, document));
+      else this.#await(await ask("POST", "/api/runs/", { document }), document);
+    } catch (error) {
+      if (error.field === undefined) throw error;
+      if (document === this.#wanted) this.events.refused(error, document);
+    }
+  }
+
+  /** The run with the title and positions of `document`. Those of somebody else's run are saved with the first edit. */
+  async #saveLayout(run, { title, positions }) {
+    const changes = { ...(title !== run.title && { title }), ...(!same(positions, run.positions ?? {}) && { positions }) };
+    if (!Object.keys(changes).length) return run;
+    if (run.mine) await ask("PATCH", `/api/runs/${run.id}/layout/`, changes);
+    return { ...([this.#coming?.lane.run, this.#run].find((known) => known?.id === run.id) ?? run), ...changes };
+  }
+
+  #await(run, document) {
+    const [lane] = lanesOf([run], this.desk.system);
+    this.#coming = { lane, document };
+    this.desk.feed.watch(run.id, lane.store);
+  }
+
+  #abandon() {
+    const { run } = this.#coming.lane;
+    this.#coming = null;
+    this.desk.feed.unwatch(run.id);
+    discard(run);
+  }
+
+  news(run) {
+    const lane = this.#coming?.lane;
+    if (lane?.run.id !== run.id) return;
+    lane.run = { ...run, title: lane.run.title, positions: lane.run.positions };
+    this.stored();
+  }
+
+  /** Enters the coming run once it has the segments up to the cursor, or all that it will ever have. */
+  stored() {
+    if (!this.#coming || this.#sending) return;
+    const { desk } = this;
+    const { lane, document } = this.#coming;
+    const needed = Math.min(lane.store.numberAt(desk.cursor.peek()), isGoing(lane.run) ? Infinity : lane.run.segments - 1);
+    if (lane.run.duration_ns !== desk.duration_ns) return location.assign(addressOf([lane], null, Math.min(desk.cursor.peek(), lane.run.duration_ns)));
+    if (lane.store.contiguous < needed) return;
+    const before = this.#run;
+    const replaces = this.#transient.has(before.id) && before.visibility === "private" && !before.kept && !desk.lesson?.state.peek();
+    this.#coming = null;
+    this.#transient.add(lane.run.id);
+    batch(() => {
+      this.events.entering(lane.run, document);
+      this.acting.show({ lanes: [{ ...lane, title: lane.run.title }], comparison: null }, !replaces && before.id !== null);
+      this.busy.value = false;
+    });
+    if (replaces) discard(before);
+    requestAnimationFrame(() => performance.mark("edited frame"));
+  }
+
+  /** Keeps the run on the stage from being deleted, because something refers to it. */
+  keep(id = this.#run.id) {
+    this.#transient.delete(id);
+  }
+}
+
+async function discard(run) {
+  try {
+    if (isGoing(run)) await ask("POST", `/api/runs/${run.id}/cancel/`);
+    await ask("DELETE", `/api/runs/${run.id}/`);
+  } catch (error) {
+    if (error.field === undefined) throw error; // otherwise the run only stays in the list
+  }
+}

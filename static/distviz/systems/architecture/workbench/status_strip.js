@@ -1,0 +1,34 @@
+// The status line of the workbench: an error in the diagram, else the next drawing step if nothing runs, else the state of the run.
+
+import { html } from "../../../lib/html.js";
+import { t } from "../../../lib/text.js";
+import { VerdictStrip } from "../../../stage/verdict_strip.js";
+import { diagramErrors, errorText } from "../editor/errors.js";
+import { hintOf } from "../editor/hint.js";
+import { askAbout } from "./questions.js";
+import { readingsOf } from "./readings_of.js";
+
+export function StatusStrip({ desk, acting }) {
+  const { workbench } = desk;
+  const { editor } = workbench;
+  const [error] = diagramErrors(editor);
+  if (error) return html`<${Refusal} workbench=${workbench} error=${error} />`;
+  if (desk.blank || !workbench.wanted.value) {
+    const hint = editor.diagram.value.parts.length ? hintOf(editor) : { text: t("Add components from the palette, or start from a template. The diagram runs as soon as it is connected.") };
+    return html`<div class="verdict-strip ${hint?.bad ? "failed" : ""}" role="status"><p>${hint?.text ?? t("Starting the run")}</p></div>`;
+  }
+  const { component, saturated, demand } = readingsOf(desk)?.bottleneck ?? {};
+  const isOverloaded = saturated && demand > 0 && workbench.instancesOf(component).some(({ state }) => state === "up");
+  const first = isOverloaded && !workbench.stale.value ? { title: t("Size {name} for this load", { name: component }), run: () => askAbout(workbench, "size", component) } : null;
+  return html`<${VerdictStrip} desk=${desk} acting=${acting} first=${first} />`;
+}
+
+function Refusal({ workbench, error }) {
+  const { selection, path } = error;
+  const subject = selection && (selection.components ?? selection.arrow).join(" → ");
+  return html`<div class="verdict-strip failed" role="alert">
+    <p>${subject ? t("Not running: check {name}.", { name: subject }) : t("Not running.")} <span>${errorText(error)}</span></p>
+    ${selection && html`<button type="button" class="button small" onClick=${() => workbench.show(selection)}>${t("Show settings")}</button>`}
+    ${path === "config" && html`<button type="button" class="button small" onClick=${() => workbench.retry()}>${t("Try again")}</button>`}
+  </div>`;
+}

@@ -1,0 +1,185 @@
+// Connects the diagram editor to the stage: the draft follows the run on the stage, and an edit of the draft starts a new run.
+
+import { computed, effect, signal } from "../../../lib/html.js";
+import { problems, same } from "../../../lib/schema.js";
+import { t } from "../../../lib/text.js";
+import { FormState } from "../../../setup/form_state.js";
+import { sloProblems } from "../../../setup/objective.js";
+import { frameProblems } from "../../../setup/scenario_document.js";
+import { withExplicitRequests } from "../editor/calls.js";
+import { editCommands, pressKey, transfer } from "../editor/keys.js";
+import { Editor } from "../editor/model.js";
+import { documentOf, keepDraft, keptDraft, runnableDocument, setupOf } from "./documents.js";
+import { Runner } from "./runner.js";
+
+/** How long an edit of a field waits for the next keystroke. */
+const TYPING_MS = 250;
+
+export class Workbench {
+  /** The run before the last edit, with a summary, or null. */
+  baseline = signal(null);
+  /** The file that is being imported, or null. */
+  file = signal(null);
+  /** run id -> what the stage knows about that run besides its results: {trial, scenario, beats, edited}. */
+  #contexts = new Map();
+  #timer = null;
+
+  constructor(desk, acting) {
+    Object.assign(this, { desk, acting });
+    const [{ run }] = desk.lanes.peek();
+    this.context = { trial: desk.trial, scenario: desk.scenario, beats: desk.story.beats, edited: false };
+    this.#contexts.set(run.id, this.context);
+    this.shown = run;
+    /** The document of the run on the stage. */
+    this.running = signal(this.#documentOf(run));
+    this.form = new FormState({ root: desk.system.schema, document: keptDraft(run.id) ?? this.running.peek(), base: this.running.peek(), check: lastResultOf((document) => this.#problems(document)) });
+    this.form.tried.value = true;
+    this.editor = new Editor(this.form, "config.parts");
+    /** The part of the draft that can run, or null. */
+    this.wanted = computed(() => (this.form.problems().length ? null : runnableDocument(this.form.document.value, this.editor.diagram.value)));
+    /** Whether the run on the stage is not that of the draft. */
+    this.stale = computed(() => !this.wanted.value || !same(...[this.wanted.value, this.running.value].map((document) => setupOf(document, desk.system.schema))));
+    this.runner = new Runner(desk, acting, {
+      running: () => this.running.peek(), entering: (next, document) => this.#entering(next, document), refused: (error, document) => this.#refused(error, document),
+    });
+    this.#listen();
+  }
+
+  get edited() {
+    return this.context.edited;
+  }
+
+  #documentOf(run) {
+    const document = documentOf(run, this.context.trial.document);
+    return { ...document, config: { ...document.config, parts: withExplicitRequests(document.config.parts) } };
+  }
+
+  #problems(document) {
+    const { schema } = this.desk.system;
+    const options = problems(schema, schema, document.config, "config").filter(({ path }) => path !== "config.parts"); // an empty canvas is no error
+    return [...frameProblems(document), ...sloProblems(document.objective, "objective"), ...options];
+  }
+
+  #listen() {
+    const { desk, editor, form } = this;
+    const onCanvas = (handle) => (event) => desk.tab.peek() === "topology" && !desk.dialog.peek() && handle(editor, event);
+    document.addEventListener("keydown", onCanvas(pressKey)); // before the stage's own keys
+    for (const type of ["copy", "cut", "paste"]) document.addEventListener(type, onCanvas(transfer));
+    effect(() => this.#schedule(this.wanted.value));
+    effect(() => keepDraft(desk.lanes.value[0].run.id, form.document.value));
+    desk.lanes.subscribe(([{ run }]) => run.id !== this.shown.id && this.#arrived(run));
+    desk.selection.subscribe((selection) => selection && editor.choose(null));
+    editor.selection.subscribe((selection) => selection && desk.select(null));
+    desk.dialog.subscribe((dialog) => dialog === "share" && this.runner.keep());
+  }
+
+  #schedule(document) {
+    clearTimeout(this.#timer);
+    performance.mark("edit");
+    this.#timer = setTimeout(() => this.runner.follow(document), this.editor.history.field ? TYPING_MS : 0);
+  }
+
+  /** An edit has produced `run`. The story and the suggested comparison no longer apply; the setup before the edit takes their place. */
+  #entering(run, document) {
+    const { desk } = this;
+    const [{ run: before }] = desk.lanes.peek();
+    const lanes = before.id ? [{ title: t("Before the edit"), config: before.config }, { title: t("After the edit"), config: run.config }] : [];
+    const scenario = desk.scenario && !desk.scenario.builtin ? { text: desk.scenario.text } : null;
+    this.#use(run, { trial: { scenario: null, document, lanes, suggested: true }, scenario, beats: [], edited: true });
+    if (before.state === "done" && before.summary) this.baseline.value = before;
+    if (before.id) return;
+    desk.setSpeed(1);
+    if (!matchMedia("(prefers-reduced-motion: reduce)").matches) desk.play();
+  }
+
+  #use(run, context) {
+    this.#contexts.set(run.id, (this.context = context));
+    Object.assign(this.desk, { trial: context.trial, scenario: context.scenario });
+    this.desk.story.beats = context.beats;
+    this.shown = run;
+    this.running.value = this.#documentOf(run);
+  }
+
+  /** A run has come to the stage by another way than an edit: a fault was injected or undone, or the browser went back. */
+  #arrived(run) {
+    const { editor, form, shown, context } = this;
+    this.runner.keep(shown.id);
+    this.#use(run, this.#contexts.get(run.id) ?? this.context);
+    this.baseline.value = null;
+    const { actions, config, seed, positions } = this.running.peek();
+    const values = context === this.context ? { actions, seed } : { actions, seed, config, positions: { ...form.document.peek().positions, ...positions } };
+    editor.history.change(values, editor.selection.peek());
+  }
+
+  /** Shows the server's error at the component that it is about. A fault that no longer applies is dropped. */
+  #refused({ field, message }, document) {
+    const { editor, form } = this;
+    const [, list, index, rest] = /^(?:document\.)?(actions|config\.parts|config\.links)\.(\d+)(.*)$/.exec(field) ?? [];
+    const item = list && (list === "actions" ? document.actions : document.config[list.slice("config.".length)])[index];
+    if (list === "actions" && item) {
+      form.set("actions", form.get("actions").filter((action) => action !== item));
+      return editor.say(t("A fault no longer applies and was removed: {reason}", { reason: message.replace(`${field}: `, "") }), true);
+    }
+    const keyOf = ({ name, source, target }) => name ?? `${source}->${target}`; // the draft may have more items than the document that ran
+    const position = item && form.get(list).findIndex((other) => keyOf(other) === keyOf(item));
+    form.refused.value = new Map([[item ? `${list}.${position}${rest}` : "config", message.replace(`${field}: `, "")]]);
+  }
+
+  /** Selects something, and opens the inspector on it. */
+  show(selection) {
+    this.desk.select(null);
+    this.editor.choose(selection);
+    this.desk.inspecting.value = true;
+  }
+
+  /** Tries again after a refusal that was not about the diagram, such as a lost connection. */
+  retry() {
+    this.form.refused.value = new Map();
+    this.runner.follow(this.wanted.peek());
+  }
+
+  /** Replaces the configuration that runs, as an edit. Components that cannot run yet stay on the canvas. */
+  applyConfig(config) {
+    const { editor } = this;
+    const others = editor.diagram.peek().parts.filter(({ name }) => !this.running.peek().config.parts.some((component) => component.name === name));
+    editor.history.change({ config: { ...config, parts: [...config.parts, ...others] } }, editor.selection.peek());
+  }
+
+  /** Injects a fault at the cursor. Near the end of the run nothing would be seen of it, so it goes back to the middle first. */
+  inject(action) {
+    const { desk } = this;
+    if (desk.cursor.peek() > 0.75 * desk.duration_ns) desk.seek(desk.duration_ns / 2);
+    this.acting.act(action);
+  }
+
+  /** The instances of a component at the cursor: [{id, state}]. */
+  instancesOf(name) {
+    return (this.desk.frame()?.nodes ?? []).filter(({ role, state }) => role === name && state !== "removed");
+  }
+
+  // See stage/adapters.js.
+
+  news(run) {
+    this.runner.news(run);
+  }
+
+  stored() {
+    this.runner.stored();
+  }
+
+  target() {
+    const instances = this.editor.selected.length === 1 ? this.instancesOf(this.editor.selected[0]) : [];
+    const instance = instances.find(({ state }) => state === "up") ?? instances[0];
+    return instance ? { node: instance.id } : null;
+  }
+
+  commands() {
+    return editCommands(this.editor).map(({ key, title, run }) => [`edit-${key}`, [], title, run]);
+  }
+}
+
+/** `compute`, which is called again only for another argument. Every field asks for the problems of the whole document. */
+function lastResultOf(compute) {
+  let last = {};
+  return (argument) => (last.argument === argument ? last : (last = { argument, result: compute(argument) })).result;
+}
