@@ -2,16 +2,20 @@
 
 import { Graph, layout } from "../../../../vendor/dagre.js";
 import { arrowsOf } from "./arrows_of.js";
-import { boundsOf, overlap, padded } from "./geometry.js";
+import { depthsOf, groupLinks, shortened, thinned } from "./folding.js";
+import { boundsOf, encloses, middleOf, overlap, padded } from "./geometry.js";
 
 export const CARD = { width: 176, height: 112 };
 /** The cards of functions, which also show their execution environments. */
 export const FUNCTION_CARDS = { large: { width: 400, height: 300 }, medium: { width: 176, height: 208 } };
 
 const GAP = { across: 72, down: 64 }; // room for a label between columns, and for a footer and a badge between rows
+const WIDE_GAPS = { LR: [176, 124], TB: [100] }; // for small diagrams, if the canvas has room to spare
 const ROOM = { width: 1040, height: 560 };
-const MOST_FOLDED = 30; // components; larger diagrams are laid out only once
-const READABLE = 0.92;
+const MOST_FOLDED = 30; // components; larger diagrams are not folded
+const MOST_ROUNDS = 8;
+const MARGIN = { width: 28, height: 54 };
+const READABLE = 0.88;
 const LAYERS = { clients: 0, service: 0, function: 0, gateway: 1, balancer: 1, cache: 1, queue: 1, store: 2 };
 
 /** The size that the layout reserves for a component. `roomy`: whether the only function of a small diagram may be large. */
@@ -22,91 +26,94 @@ export function plannedSize(part, parts, roomy = true) {
 
 /** Positions for all components. `direction`: "LR" (left to right) or "TB" (top to bottom). `room`: the size to aim for. */
 export function tidy(parts, { direction = "LR", room = ROOM, arrows = arrowsOf(parts) } = {}) {
-  return bestLayout(layoutsOf(parts, arrows, direction), room).positions;
+  return new Layouts(parts, arrows, direction).best(room).positions;
 }
 
-/** The zoom at which a layout fits into `room`. */
+/** The zoom at which something of this size fits into `room`. */
 export function zoomOf({ width, height }, room) {
-  return Math.min(1, (room.width - 32) / width, (room.height - 72) / height);
+  return Math.min(1, (room.width - MARGIN.width) / width, (room.height - MARGIN.height) / height);
 }
 
-/** The first layout that is readable in `room`. A later one must be clearly larger to win. */
-export function bestLayout(layouts, room) {
-  return layouts.reduce((best, next) => (zoomOf(best, room) < READABLE && zoomOf(next, room) > 1.06 * zoomOf(best, room) ? next : best));
-}
+/** The layouts {positions, width, height} of one diagram in one direction. Each is computed once. */
+export class Layouts {
+  #known = new Map();
 
-/** Alternatives [{positions, width, height}], from the plain layout to ever shorter ones in which callees share their caller's rank. */
-export function layoutsOf(parts, arrows, direction) {
-  const layouts = [];
-  const links = arrows.filter(({ source, target }) => source !== target);
-  for (const roomy of parts.some((part) => plannedSize(part, parts) === FUNCTION_CARDS.large) ? [true, false] : [false]) {
-    const sizes = new Map(parts.map((part) => [part.name, plannedSize(part, parts, roomy)]));
+  constructor(parts, arrows, direction) {
+    Object.assign(this, { parts, direction, links: arrows.filter(({ source, target }) => source !== target) });
+  }
+
+  /** The plainest layout that is readable in `room`. A denser one must be clearly larger to win. */
+  best(room) {
+    const { parts, links } = this;
+    const down = this.direction === "TB";
     let groups = parts.map(({ name }) => [name]);
-    for (let round = 0; groups && round < 6; round += 1) {
-      layouts.push(ranked(groups, links, sizes, direction));
-      groups = parts.length <= MOST_FOLDED ? folded(groups, links) : null;
+    for (const gap of parts.length <= 6 ? WIDE_GAPS[this.direction] : []) {
+      const wide = this.#layout(groups, { gap, roomy: true });
+      if (zoomOf({ width: 1.1 * wide.width, height: wide.height }, room) === 1) return wide;
     }
+    let best = this.#layout(groups, { roomy: true });
+    for (let round = 0; groups && round < MOST_ROUNDS && zoomOf(best, room) < READABLE; round += 1) {
+      const variants = (parts.length <= MOST_FOLDED ? [{}, { tight: true }, { tight: true, align: "UL" }] : [{ tight: true }]).map((options) => this.#layout(groups, options));
+      for (const variant of variants) if (zoomOf(variant, room) > 1.05 * zoomOf(best, room)) best = variant;
+      const { width, height } = variants.at(-1);
+      const tooWide = (room.width - MARGIN.width) / width < (room.height - MARGIN.height) / height;
+      groups = parts.length > MOST_FOLDED ? null : tooWide === down ? thinned(groups, links) : shortened(groups, links);
+    }
+    return best;
   }
-  return layouts;
-}
 
-/** Lays out groups of names. The members of a group are placed next to each other within one rank. */
-function ranked(groups, links, sizes, direction) {
-  const down = direction === "TB";
-  const graph = new Graph().setGraph({ rankdir: direction, ranksep: down ? GAP.down : GAP.across, nodesep: down ? 40 : GAP.down, edgesep: 12 });
-  const members = groups.map((names) => {
-    let offset = 0;
-    return names.map((name) => {
-      const box = { name, x: down ? offset : 0, y: down ? 0 : offset, ...sizes.get(name) };
-      offset += down ? box.width + GAP.across : box.height + GAP.down;
-      return box;
+  #layout(groups, options) {
+    const key = JSON.stringify([groups, options]);
+    if (!this.#known.has(key)) this.#known.set(key, this.#ranked(groups, options));
+    return this.#known.get(key);
+  }
+
+  /** Lays out groups of names. The members of a group are placed next to each other within one rank. */
+  #ranked(groups, { gap, tight, align, roomy = false }) {
+    const down = this.direction === "TB";
+    const sizes = new Map(this.parts.map((part) => [part.name, plannedSize(part, this.parts, roomy)]));
+    const nodesep = down ? (tight ? 20 : 40) : tight ? 42 : GAP.down;
+    const graph = new Graph().setGraph({ rankdir: this.direction, ranksep: gap ?? (down ? GAP.down : GAP.across), nodesep, edgesep: 8, align });
+    const members = groups.map((names) => {
+      let offset = 0;
+      return names.map((name) => {
+        const box = { name, x: down ? offset : 0, y: down ? 0 : offset, ...sizes.get(name) };
+        offset += down ? box.width + (tight ? 56 : GAP.across) : box.height + (tight ? 54 : GAP.down);
+        return box;
+      });
     });
-  });
-  members.forEach((boxes, index) => graph.setNode(`n${index}`, boundsOf(boxes)));
-  for (const [from, to] of groupLinks(groups, links).reverse()) graph.setEdge(`n${from}`, `n${to}`, {}); // dagre puts the last callee first
-  if (groups.length) layout(graph);
-  const boxes = members.flatMap((group, index) => {
-    const { x, y, width, height } = graph.node(`n${index}`);
-    return group.map((box) => ({ ...box, x: box.x + x - width / 2, y: box.y + y - height / 2 }));
-  });
-  const { x, y, width, height } = boundsOf(boxes);
-  return { positions: Object.fromEntries(boxes.map((box) => [box.name, [Math.round(box.x - x), Math.round(box.y - y)]])), width, height };
-}
-
-function groupLinks(groups, links) {
-  const groupOf = new Map(groups.flatMap((names, index) => names.map((name) => [name, index])));
-  return links.map(({ source, target }) => [groupOf.get(source), groupOf.get(target)]).filter(([from, to]) => from !== to);
-}
-
-/** The groups with one rank fewer: on each longest path, one component joins its only caller. Null if that is impossible. */
-function folded(groups, links) {
-  const length = (some) => Math.max(0, ...depthsOf(some, links));
-  const before = length(groups);
-  let now = groups;
-  while (length(now) === before) {
-    const [depths, heights] = [depthsOf(now, links), depthsOf(now, links.map(({ source, target }) => ({ source: target, target: source })))];
-    const between = groupLinks(now, links);
-    const crowd = (index) => now.reduce((sum, names, other) => sum + (depths[other] === depths[index] ? names.length : 0), 0);
-    const [pair] = between.filter(([from, to]) => depths[from] + 1 + heights[to] === before && between.every(([a, b]) => b !== to || a === from)
-      && links.some(({ source, target }) => source === now[from].at(-1) && target === now[to][0]))
-      .sort((a, b) => crowd(a[0]) + now[a[1]].length - crowd(b[0]) - now[b[1]].length || depths[a[0]] - depths[b[0]]);
-    if (!pair) return null;
-    now = now.map((names, index) => (index === pair[0] ? [...names, ...now[pair[1]]] : names)).filter((_, index) => index !== pair[1]);
+    members.forEach((boxes, index) => graph.setNode(`n${index}`, boundsOf(boxes)));
+    for (const [from, to] of groupLinks(groups, this.links).reverse()) graph.setEdge(`n${from}`, `n${to}`, {}); // dagre puts the last callee first
+    if (groups.length) layout(graph);
+    const placed = members.map((group, index) => {
+      const { x, y, width, height } = graph.node(`n${index}`);
+      return group.map((box) => ({ ...box, x: box.x + x - width / 2, y: box.y + y - height / 2 }));
+    });
+    straighten(placed, this.links, down ? "x" : "y", nodesep);
+    const boxes = placed.flat();
+    const { x, y, width, height } = boundsOf(boxes);
+    return { positions: Object.fromEntries(boxes.map((box) => [box.name, [Math.round(box.x - x), Math.round(box.y - y)]])), width, height };
   }
-  return now;
 }
 
-/** The length of the longest chain of callers of each group. An arrow that closes a cycle does not count. */
-function depthsOf(groups, links) {
-  const between = groupLinks(groups, links);
-  const depths = [];
-  const visit = (index) => {
-    if (depths[index] !== undefined) return depths[index];
-    depths[index] = -1;
-    depths[index] = Math.max(-1, ...between.filter(([, to]) => to === index).map(([from]) => visit(from))) + 1;
-    return depths[index];
+/** Shifts groups of boxes along `axis` so that the arrows of a chain are straight, where there is room within the same bounds. */
+function straighten(groups, links, axis, gap) {
+  const boxes = new Map(groups.flatMap((group) => group.map((box) => [box.name, { box, group }])));
+  const bounds = padded(boundsOf(groups.flat()), 1);
+  const between = links.map(({ source, target }) => [boxes.get(source), boxes.get(target)]).filter(([from, to]) => from.group !== to.group);
+  const count = (end, { group }) => between.filter((ends) => ends[end].group === group).length;
+  const align = ({ box, group }, other) => {
+    const shift = middleOf(other.box)[axis === "x" ? 0 : 1] - middleOf(box)[axis === "x" ? 0 : 1];
+    const moved = boundsOf(group.map((member) => ({ ...member, [axis]: member[axis] + shift })));
+    if (!encloses(bounds, moved) || groups.some((rest) => rest !== group && overlap(padded(boundsOf(rest), gap - 1), moved))) return;
+    for (const member of group) member[axis] += shift;
   };
-  return groups.map((_, index) => visit(index));
+  const along = axis === "x" ? "y" : "x";
+  for (const [from, to] of between.sort(([a], [b]) => a.box[along] - b.box[along])) {
+    if (count(1, to) > 1 || between.filter(([other]) => other === from).length > 1) continue;
+    if (count(1, from) === 0 && count(0, from) === 1) align(from, to);
+    if (count(0, to) <= 1) align(to, from);
+  }
 }
 
 /** `known` positions, with each remaining component in the nearest free place beside one that it is connected to. */

@@ -42,7 +42,7 @@ export function drawCard(pen, card, marks) {
       else if (card.drawBody) card.drawBody(pen);
       else drawFigures(pen, card);
     });
-    for (const section of card.sections) pen.within(section, () => section.draw(pen, section));
+    for (const section of card.sections) pen.within(section, () => section.draw(pen, { width: section.width, height: section.height }));
     pen.box(box, RADIUS, border);
     for (const dot of card.dots) drawDot(pen, dot, card, marks);
   });
@@ -58,10 +58,6 @@ export function badgeBoxes(pen, { box, badge, notes, part }) {
   if (onTop) placed.push(place(mark, 10, box.x + box.width - 8 - pen.pillWidth(mark, 10), box.y - 5));
   const below = [...notes, ...(mark && !onTop ? [mark] : [])].slice(0, 2);
   return [...placed, ...below.map((note, row) => place(note, 10.5, box.x + 8, box.y + box.height + 4 + 20 * row))];
-}
-
-export function drawBadges(pen, card) {
-  for (const { pill, size, x, y, width, height } of badgeBoxes(pen, card)) pen.pill(pill, x, y + height / 2, { size, width });
 }
 
 export function drawTile(pen, kind, x, y, size) {

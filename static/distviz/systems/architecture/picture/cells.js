@@ -1,8 +1,8 @@
 // A grid of cells that shows how a limited resource is used: execution environments, connections, queued requests.
 
-/** The smallest of 1, 2, 5, 10, 20, ... things per cell at which `count` things fit into `cells`. */
+/** The smallest round number of things per cell at which `count` things fit into `cells`. */
 export function perCell(count, cells) {
-  for (let power = 1; ; power *= 10) for (const step of [1, 2, 5]) if (count <= step * power * Math.max(1, cells)) return step * power;
+  for (let power = 1; ; power *= 10) for (const step of [1, 2, 3, 4, 5, 6, 8]) if (count <= step * power * Math.max(1, cells)) return step * power;
 }
 
 /** `counts` as whole numbers of cells that add up to their rounded total. A count above zero keeps at least one cell. */

@@ -1,7 +1,7 @@
 // A diagram with a position for every component, and how it fits into a canvas. Recomputes only what a change affects.
 
 import { arrowsOf } from "./arrows_of.js";
-import { CARD, FUNCTION_CARDS, bestLayout, completed, layered, layoutsOf, plannedSize, zoomOf } from "./auto_layout.js";
+import { CARD, FUNCTION_CARDS, Layouts, completed, layered, plannedSize, zoomOf } from "./auto_layout.js";
 import { boundsOf, overlap, padded } from "./geometry.js";
 
 const MARGIN = { side: 14, top: 24, bottom: 30 }; // on the screen; badges and footers need some room
@@ -27,9 +27,9 @@ export class Diagram {
   #automatic() {
     const room = { width: this.width, height: this.height - STRIP_HEIGHT };
     const direction = this.width < Math.min(this.height, 620) || this.width < 0.75 * this.height ? "TB" : "LR";
-    this.layouts[direction] ??= layoutsOf(this.parts, this.arrows, direction);
-    const best = bestLayout(this.layouts[direction], room);
-    if (!this.layouts[direction].includes(this.layout) || zoomOf(this.layout, room) < 0.85 * zoomOf(best, room)) this.layout = best;
+    this.layouts[direction] ??= new Layouts(this.parts, this.arrows, direction);
+    const best = this.layouts[direction].best(room);
+    if (this.layout?.direction !== direction || zoomOf(this.layout, room) < 0.85 * zoomOf(best, room)) this.layout = { ...best, direction };
     this.direction = direction;
     return this.layout.positions;
   }

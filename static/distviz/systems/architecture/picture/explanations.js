@@ -13,7 +13,7 @@ import { SIGNS } from "./icons.js";
 
 export const LONG_QUEUE = 10;
 const RED = { fill: "failedSoft" };
-const AMBER = { fill: "unknownSoft", stroke: "wireWarn" };
+const AMBER = { fill: "unknownSoft", tint: 0.45, stroke: "wireWarn" };
 
 /** The explanations that a card needs. Sections are stacked in this order. */
 export function explanationsOf(pen, card) {
@@ -58,7 +58,7 @@ function errorOf(pen, card) {
 function blockedOf(card) {
   const { threads, blocked_on } = card.reading;
   const title = blocked_on && t("Blocked on {name}", { name: blocked_on });
-  const gauge = threads?.limit > 0 && { share: threads.used / threads.limit, caption: t("threads"), value: `${number(threads.used)}/${number(threads.limit)}`, colour: "queued", ink: "ink" };
+  const gauge = threads?.limit > 0 && { share: threads.used / threads.limit, caption: card.kind === "queue" ? t("deliveries") : t("threads"), value: `${number(threads.used)}/${number(threads.limit)}`, colour: "queued", ink: "ink" };
   const form = (withGauge, footer) => ({
     height: (withGauge ? 22 : 0) + footer,
     draw(pen, size) {
@@ -102,8 +102,15 @@ function demandOf(card) {
 function queueOf(card) {
   const queued = queuedOf(card);
   const otherwise = () => card.notes.push(note(queuedText(queued), queued >= LONG_QUEUE ? "unknown" : "ink2"));
-  const forms = [[284, 164], [232, 104], [164, 104], [164, 50]].map(([width, height]) => ({ width, height, style: AMBER, draw: (pen, size) => drawQueue(pen, size, card) }));
-  return { forms: queued >= LONG_QUEUE ? forms.slice(queued < 100 ? 1 : 0) : [], side: "left", otherwise };
+  const forms = [[284, 180], [232, 104], [164, 104], [164, 50]].map(([width, height]) => ({ width, height, style: AMBER, draw: (pen, size) => drawQueue(pen, size, card) }));
+  if (!card.reading.blocked_on && !card.bottleneck) forms.splice(3, 0, { height: 46, draw: (pen, size) => drawShortQueue(pen, size, queued) });
+  return { forms: queued >= LONG_QUEUE ? forms.slice(queued < 150 ? 1 : 0) : [], side: "left", otherwise };
+}
+
+function drawShortQueue(pen, size, queued) {
+  drawFooter(pen, size, 0, "unknownSoft");
+  pen.text(queuedText(queued), 12, 17, { size: 13, bold: true, colour: "unknown", width: size.width - 24 });
+  drawCells(pen, { x: 12, y: 24, width: size.width - 24, height: 14 }, { columns: 23, rows: 2 }, [[Math.ceil(queued / perCell(queued, 46)), { fill: "queued", round: true }]]);
 }
 
 function drawQueue(pen, size, card) {
@@ -117,7 +124,8 @@ function drawQueue(pen, size, card) {
   if (known(wait_ms)) pen.spans(emphasised(waits, durationText(wait_ms), "ink", "ink2"), 12, 41, { size: 12.5, width: width - 24 });
   if (height < 80) return;
   const top = known(wait_ms) ? 51 : 34;
-  const grid = { columns: Math.floor((width - 24) / 64) * 10, rows: Math.floor((height - top - 24) / 6.9) };
+  const grids = [13, 8.6, 6.5].map((step) => ({ columns: Math.round((width - 24) / step), rows: Math.floor((height - top - 24) / (1.07 * step)) }));
+  const grid = grids.find(({ columns, rows }) => columns * rows >= queued) ?? grids.at(-1);
   const each = perCell(queued, grid.columns * grid.rows);
   const free = limit > queued ? Math.floor((limit - queued) / each) : 0;
   drawCells(pen, { x: 12, y: top, width: width - 24, height: height - top - 24 }, grid, [[Math.ceil(queued / each), { fill: "queued", round: true }], [free, { fill: "wireWarn", round: true }]]);
@@ -134,12 +142,12 @@ function exhaustedOf(card) {
   const form = (rows, width) => ({
     width, style: width && { fill: "raised", stroke: "wireBad" }, height: 88 + 12 * rows + (dropping ? 60 : 0), draw: (pen, size) => drawExhausted(pen, size, title, exhausted, width ? 0 : 1, rows),
   });
-  const held = t("{resource}: attacker holds {share}", { resource: title, share: shareText(exhausted.attacker / exhausted.limit) });
+  const held = shareText(Math.min(1, (exhausted.attacker + exhausted.users) / exhausted.limit));
   const slim = (pen, size) => {
-    drawRow(pen, size, 10, [[title, "ink", true]], [[shareText(Math.min(1, (exhausted.attacker + exhausted.users) / exhausted.limit)), "failed", true]]);
-    pen.bar({ x: 12, y: 16, width: size.width - 24, height: 8 }, [[exhausted.users / exhausted.limit, "ok"], [exhausted.attacker / exhausted.limit, "attack"]], { radius: 2 });
+    drawRow(pen, size, 7, [[title, "ink", true]], [[held, "failed", true]]);
+    pen.bar({ x: 12, y: 12, width: size.width - 24, height: 7 }, [[exhausted.users / exhausted.limit, "ok"], [exhausted.attacker / exhausted.limit, "attack"]], { radius: 2 });
   };
-  return { forms: [form(8), form(4), form(2), form(2, 200), { height: 34, draw: slim }], side: "below", otherwise: () => card.notes.push(note(held, "failed")) };
+  return { forms: [form(8), form(4), form(2), form(2, 200), { height: 28, draw: slim }], side: "below", otherwise: () => card.notes.push(note(`${title} ${held}`, "failed")) };
 }
 
 function drawExhausted(pen, size, title, { resource, limit, attacker, users, dropped_share, dropped_per_s }, rule, rows) {

@@ -73,6 +73,12 @@ export function pointAt({ points, reached }, distance) {
   return { x: from[0] + dx * (distance - reached[at - 1]), y: from[1] + dy * (distance - reached[at - 1]), dx, dy };
 }
 
+/** The first `length` of a measured polyline, as points. */
+export function shortenedTo(route, length) {
+  const { x, y } = pointAt(route, Math.max(0, length));
+  return [...route.points.filter((_, at) => at === 0 || route.reached[at] < length), [x, y]];
+}
+
 /** The points of a cubic Bézier curve. */
 export function curve(a, b, c, d, steps = 16) {
   const points = [];

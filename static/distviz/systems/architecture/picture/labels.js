@@ -29,11 +29,12 @@ export function placeLabels(pen, links, { room, taken, scale, brief }) {
 }
 
 /** {names, rate, troubles}: what a label can say, each as a span [text, colour, bold]. */
-function itemsOf({ arrow, reading, tone, cut, open, altered, threats, intruder }) {
+function itemsOf({ arrow, reading, tone, cut, open, altered, threats, intruder, throttles, misses }) {
   const { rate, errors, retries, rejected, attack_rate, breaker } = reading;
   const matters = (part) => part > 0 && part >= 0.01 * rate;
   const paths = arrow.paths.length > 2 ? [arrow.paths[0], t("and {count} more", { count: arrow.paths.length - 1 })] : arrow.paths;
-  const names = [...paths, arrow.weight !== null && t("weight {share}", { share: percent(arrow.weight) }), arrow.onMiss && t("on a cache miss")];
+  const onMiss = misses === null ? t("on a cache miss") : t("cache miss ({share})", { share: shareText(misses) });
+  const names = [...paths, arrow.weight !== null && t("weight {share}", { share: percent(arrow.weight) }), arrow.onMiss && onMiss, arrow.async && t("async")];
   const troubles = [
     cut > 0 && [cut === 1 ? t("network partition") : t("partial partition"), "failed", true],
     open && [t("circuit open"), "failed", true],
@@ -41,9 +42,9 @@ function itemsOf({ arrow, reading, tone, cut, open, altered, threats, intruder }
     altered && [t("degraded link"), "unknown", true],
     ...(intruder ? [] : threats).map(({ type }) => [threatTitle(type), "attack", true]),
     attack_rate > 0 && [tone === "attack" ? perSecond(attack_rate) : t("{rate} attack", { rate: perSecond(attack_rate) }), "attack", true],
-    errorTone(errors) !== "ok" && [t("{share} errors", { share: shareText(errors) }), TONES[errorTone(errors)].text, true],
+    errorTone(errors) !== "ok" && !(rejected >= 0.8 * errors * rate) && [t("{share} errors", { share: shareText(errors) }), TONES[errorTone(errors)].text, true],
     matters(retries) && [t("{rate} retries", { rate: perSecond(retries) }), "unknown", true],
-    matters(rejected) && [t("{rate} rejected", { rate: perSecond(rejected) }), "failed", true],
+    matters(rejected) && [throttles ? t("{rate} throttled", { rate: perSecond(rejected) }) : t("{rate} rejected", { rate: perSecond(rejected) }), "failed", true],
   ];
   return { names: names.filter(Boolean).map((name) => [name, "ink2"]), rate: rate > 0 ? [[perSecond(rate), "ink2", arrow.paths.length > 0]] : [], troubles: troubles.filter(Boolean) };
 }

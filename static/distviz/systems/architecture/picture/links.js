@@ -1,14 +1,12 @@
 // Links: their width shows the rate, and their colour the share of errors.
 
 import { TONES, errorTone, known } from "./figures.js";
-import { clamp, pointAt } from "./geometry.js";
+import { clamp, pointAt, shortenedTo } from "./geometry.js";
 
 /** One {arrow, reading, tone, width, cut, altered, threat, open} for each arrow. `cut`: the share of instance pairs that are partitioned. */
 export function linksOf(arrows, cards, readings, shown) {
   const byEnds = new Map((readings?.links ?? []).map((link) => [keyOf(link.source, link.target), link]));
   const { cuts, altered } = faultsOf(shown);
-  const busiest = Math.max(100, ...[...byEnds.values()].map(({ rate }) => rate ?? 0));
-  const scale = 1200 * 10 ** Math.max(0, Math.ceil(Math.log10(busiest / 3000))); // in steps, so that widths do not drift with the load
   return arrows.map((arrow) => {
     const [source, target] = [cards.get(arrow.source), cards.get(arrow.target)];
     const key = keyOf(arrow.source, arrow.target);
@@ -18,8 +16,12 @@ export function linksOf(arrows, cards, readings, shown) {
     const tone = source.kind === "attacker" ? "attack" : cut === 1 || open ? "bad" : reading.rate > 0 || reading.attack_rate > 0 ? errorTone(reading.errors) : "idle";
     const threats = (readings?.threats ?? []).filter(({ link, active }) => active && link?.source === arrow.source && link.target === arrow.target);
     const total = (reading.rate ?? 0) + (reading.attack_rate ?? 0);
-    const width = known(total) && total > 0 ? clamp(2 + 12 * Math.sqrt(total / scale), 3, 17) : 2;
-    return { arrow, reading, tone, width: tone === "attack" && total > 0 ? 13 : width, cut, open, altered: altered.get(key), threats };
+    const width = total > 0 ? clamp(1.5 + 1.1 * Math.cbrt(total), 3, 22) : 2; // one scale for all runs, so that lanes can be compared
+    const hits = arrow.onMiss ? cards.get(arrow.cache)?.reading.hit_share : null;
+    return {
+      arrow, reading, tone, misses: known(hits) ? 1 - hits : null, width: tone === "attack" && total > 0 ? 13 : width,
+      cut, open, altered: altered.get(key), threats, throttles: target.kind === "function",
+    };
   });
 }
 
@@ -46,13 +48,12 @@ export function drawLink(pen, link, unit, marked) {
   const head = headOf(link, unit);
   const end = route.length - head.length + 1;
   const base = pointAt(route, Math.max(0, end));
-  const points = [...route.points.filter((_, at) => at === 0 || route.reached[at] < end), [base.x, base.y]];
   const broken = cut === 1 || open;
   const weight = Math.max(broken ? 3 : link.width, 2 * unit);
   if (marked) pen.line(route.points, { stroke: "accent", weight: weight + 7 * unit });
   if (marked) pen.line(route.points, { stroke: "surface", weight: weight + 3.5 * unit });
   const silent = tone === "attack" && !(reading.attack_rate > 0);
-  pen.line(points, { stroke: broken ? "failed" : silent ? "wireBad" : TONES[tone].wire, weight, dash: broken || silent ? [6 * unit, 5 * unit] : undefined });
+  pen.line(shortenedTo(route, end), { stroke: broken ? "failed" : silent ? "wireBad" : TONES[tone].wire, weight, dash: broken || silent ? [6 * unit, 5 * unit] : undefined });
   const tip = route.points.at(-1);
   const reach = Math.hypot(tip[0] - base.x, tip[1] - base.y) || 1;
   const [dx, dy] = [(tip[0] - base.x) / reach, (tip[1] - base.y) / reach];

@@ -1,14 +1,14 @@
 // Paints a scene onto the two canvases that change only with the readings: links at the bottom, cards and all text on top.
 
 import { t } from "../../../lib/text.js";
-import { RADIUS, drawBadges, drawCard } from "./card.js";
+import { RADIUS, drawCard } from "./card.js";
 import { padded } from "./geometry.js";
 import { drawGoodput } from "./goodput.js";
 import { drawPanel } from "./growth.js";
 import { drawIntrusion } from "./intruders.js";
 import { drawLabel } from "./labels.js";
 import { drawLink } from "./links.js";
-import { drawSmallBadge, drawSmallCard } from "./small_card.js";
+import { drawSmallCard } from "./small_card.js";
 
 /** A box in world coordinates, on the screen. */
 export function onScreen(box, { x, y, zoom }) {
@@ -28,7 +28,7 @@ export function paintLinks(pen, { scene, diagram, transform }, marks) {
   });
 }
 
-export function paintCards(pen, { scene, transform, width, panel, readings }, marks) {
+export function paintCards(pen, { scene, transform, panel, readings }, marks) {
   const cards = [...scene.cards.values()].filter(({ box, panels }) => scene.shows(box) || panels.length);
   pen.within(transform, () => {
     for (const link of scene.links) {
@@ -42,7 +42,9 @@ export function paintCards(pen, { scene, transform, width, panel, readings }, ma
   for (const { box } of cards.filter(({ name }) => marks.names.has(name))) {
     pen.box(padded(onScreen(box, transform), 4), RADIUS * Math.min(transform.zoom, 2) + 3, { stroke: "accent", weight: 2 });
   }
-  if (scene.detailed) pen.within(transform, () => cards.forEach((card) => drawBadges(pen, card)));
-  else for (const card of cards) drawSmallBadge(pen, card, onScreen(card.box, transform), width);
+  for (const badge of cards.flatMap(({ badges }) => badges)) {
+    const { x, y, width, height } = onScreen(badge, transform);
+    pen.pill(badge.pill, x, y + height / 2, { size: badge.size * transform.zoom, width });
+  }
   if (readings && cards.length) drawGoodput(pen, panel, readings.goodput, [...scene.cards.values()].some(({ kind }) => kind === "attacker"));
 }

@@ -44,7 +44,7 @@ export class Pen {
   spans(spans, x, y, { size = 12, align = "left", width = Infinity, least = size * SHRINK } = {}) {
     const { context } = this;
     const natural = this.widthOf(spans, size);
-    const fitted = natural > width ? Math.min(size, Math.max(Math.ceil(least * 2), Math.floor((2 * size * width) / natural)) / 2) : size;
+    const fitted = natural > width + 0.01 ? Math.min(size, Math.max(Math.ceil(least * 2), Math.floor((2 * size * width) / natural)) / 2) : size;
     const used = Math.min(width, fitted === size ? natural : this.widthOf(spans, fitted));
     const left = x - used * { left: 0, center: 0.5, right: 1 }[align];
     let done = 0;

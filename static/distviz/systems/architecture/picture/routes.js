@@ -2,7 +2,8 @@
 //
 // A side is {axis: 0 for left and right, 1 for top and bottom; sign: the direction in which it faces}. A port is a side with a `point`.
 
-import { boundsOf, clamp, curve, measured, middleOf, overlap, padded, passesThrough, rounded } from "./geometry.js";
+import { CARD } from "./auto_layout.js";
+import { boundsOf, clamp, curve, holds, measured, middleOf, overlap, padded, passesThrough, rounded } from "./geometry.js";
 
 const [RIGHT, LEFT, BOTTOM, TOP] = [{ axis: 0, sign: 1 }, { axis: 0, sign: -1 }, { axis: 1, sign: 1 }, { axis: 1, sign: -1 }];
 const SIDES = [RIGHT, LEFT, BOTTOM, TOP];
@@ -32,31 +33,38 @@ export function routesOf(arrows, shapes, direction) {
   });
 }
 
-function portOf(box, side) {
-  return { box, ...side, point: pointOf(side.axis, side.sign > 0 ? high(box, side.axis) : low(box, side.axis), middleOf(box)[1 - side.axis]) };
+/** A port in the middle of a side. On a long side, or if that makes the route straight, it moves towards the box `other`. */
+function portOf(box, side, other) {
+  const across = 1 - side.axis;
+  const [middle, towards] = [middleOf(box)[across], middleOf(other)[across]];
+  const [half, otherHalf] = [box, other].map((some) => (high(some, across) - low(some, across)) / 2);
+  const straight = half > otherHalf && Math.abs(towards - middle) <= half - 22;
+  const play = Math.max(0, half - (across ? CARD.height : CARD.width) / 2);
+  const at = straight ? towards : clamp(towards, middle - play, middle + play);
+  return { box, ...side, point: pointOf(side.axis, side.sign > 0 ? high(box, side.axis) : low(box, side.axis), at) };
 }
 
 /** The ports of a card and its panels that no other of them covers. */
-function portsOf(boxes) {
-  return boxes.flatMap((box, index) => SIDES.map((side) => ({ ...portOf(box, side), cost: index ? 60 : 0 }))).filter(({ box, axis, sign, point }) => {
+function portsOf(boxes, other) {
+  return boxes.flatMap((box, index) => SIDES.map((side) => ({ ...portOf(box, side, other), cost: index ? 40 : 0 }))).filter(({ box, axis, sign, point }) => {
     const [x, y] = pointOf(axis, point[axis] + 4 * sign, point[1 - axis]);
-    return !boxes.some((other) => other !== box && overlap(other, { x, y, width: 0.1, height: 0.1 }));
+    return !boxes.some((cover) => cover !== box && holds(padded(cover, 8), x, y));
   });
 }
 
 /** The cheapest pair of ports. Pairs are tried in the order of a lower bound of their cost, so that most need no search. */
 function chooseSides(sources, targets, near, direction) {
   const main = direction === "TB" ? 1 : 0;
-  const targetPorts = portsOf(targets);
-  const pairs = portsOf(sources).flatMap((from) => targetPorts.map((to) => ({ from, to, least: leastCost(from, to, main) })))
+  const targetPorts = portsOf(targets, sources[0]);
+  const pairs = portsOf(sources, targets[0]).flatMap((from) => targetPorts.map((to) => ({ from, to, least: leastCost(from, to, main) })))
     .filter(({ least }) => least < Infinity).sort((a, b) => a.least - b.least);
-  let best = { from: portOf(sources[0], RIGHT), to: portOf(targets[0], LEFT), cost: Infinity };
+  let best = { from: portOf(sources[0], RIGHT, targets[0]), to: portOf(targets[0], LEFT, sources[0]), cost: Infinity };
   for (const { from, to, least } of pairs) {
     if (least >= best.cost) break;
     const cost = least + bestWay(from, to, near, []).cost;
     if (cost < best.cost) best = { from, to, cost };
   }
-  return { from: { ...best.from }, to: { ...best.to } };
+  return { from: best.from, to: best.to };
 }
 
 function leastCost(from, to, main) {
@@ -66,7 +74,7 @@ function leastCost(from, to, main) {
   if (from.sign === to.sign) return length + 320;
   const [gap, offset] = [ahead(from, to), Math.abs(from.point[1 - from.axis] - to.point[1 - from.axis])];
   if (gap < 4) return Infinity;
-  return length + (from.axis === main ? 0 : 90) + (gap < 40 ? offset * 2 : Math.max(0, offset - 3.5 * gap) * 0.3);
+  return length + (from.axis === main ? 0 : 90) + (gap < 40 ? offset * 2 : Math.max(0, offset - 2.2 * gap) * 0.9) + (from.axis !== main && offset > gap ? 60 : 0);
 }
 
 /** Spreads the ports on each side in the order of their other ends, and straightens routes that are nearly straight. */
@@ -75,23 +83,35 @@ function spreadPorts(plans) {
   for (const { from, to, loop } of plans) {
     for (const [port, other] of loop ? [] : [[from, to], [to, from]]) {
       if (!sides.has(port.box)) sides.set(port.box, [[], [], [], []]);
-      sides.get(port.box)[2 * port.axis + (port.sign > 0 ? 1 : 0)].push({ port, towards: other.point[1 - port.axis] });
+      const [towards, distance] = [other.point[1 - port.axis], Math.abs(other.point[port.axis] - port.point[port.axis])];
+      const nested = (Math.sign(towards - port.point[1 - port.axis]) * distance) / 1000; // of two elbows, the longer goes around the shorter
+      sides.get(port.box)[2 * port.axis + (port.sign > 0 ? 1 : 0)].push({ port, towards: towards - nested });
     }
   }
-  for (const ports of [...sides.values()].flat()) {
-    ports.sort((a, b) => a.towards - b.towards).forEach(({ port }, index) => {
-      const across = 1 - port.axis;
-      const step = Math.min(30, (high(port.box, across) - low(port.box, across) - 20) / ports.length);
-      port.point = pointOf(port.axis, port.point[port.axis], port.point[across] + (index - (ports.length - 1) / 2) * step);
-      port.alone = ports.length === 1;
-    });
-  }
+  for (const ports of [...sides.values()].flat().filter(({ length }) => length)) spread(ports.sort((a, b) => a.towards - b.towards).map(({ port }) => port));
   for (const { from, to } of plans.filter((plan) => !plan.loop && plan.from.axis === plan.to.axis && plan.from.sign !== plan.to.sign)) {
     const across = 1 - from.axis;
     const fits = (port, at) => port.alone && at === clamp(at, low(port.box, across) + 22, high(port.box, across) - 22);
     if (fits(to, from.point[across])) to.point[across] = from.point[across];
     else if (fits(from, to.point[across])) from.point[across] = to.point[across];
   }
+}
+
+/** Moves ports apart on their side, as little as possible: neighbours that are too close are pooled around their mean. */
+function spread(ports) {
+  const [{ box, axis }] = ports;
+  const [first, last] = [low(box, 1 - axis) + 14, high(box, 1 - axis) - 14];
+  const step = Math.min(30, (last - first) / Math.max(1, ports.length - 1));
+  const pools = [];
+  ports.forEach(({ point }, index) => {
+    let pool = { sum: point[1 - axis] - index * step, count: 1 };
+    while (pools.length && pools.at(-1).sum / pools.at(-1).count > pool.sum / pool.count) pool = { sum: pool.sum + pools.at(-1).sum, count: pool.count + pools.pop().count };
+    pools.push(pool);
+  });
+  pools.flatMap(({ sum, count }) => Array(count).fill(sum / count)).forEach((start, index) => {
+    ports[index].point[1 - axis] = clamp(start, first, last - (ports.length - 1) * step) + index * step;
+    ports[index].alone = ports.length === 1;
+  });
 }
 
 /** {points, cost: beyond the direct way, lane} of the best way between two ports. `lanes`: the detours that others have taken. */

@@ -2,12 +2,13 @@
 
 import { badgeBoxes, dotsOf } from "./card.js";
 import { cardOf } from "./card_model.js";
-import { clamp, overlap, padded } from "./geometry.js";
+import { clamp, holds, measured, overlap, padded, shortenedTo } from "./geometry.js";
 import { grow } from "./growth.js";
 import { placeIntruders } from "./intruders.js";
 import { placeLabels } from "./labels.js";
 import { linksOf } from "./links.js";
 import { routesOf } from "./routes.js";
+import { smallBadgeBoxes } from "./small_card.js";
 
 const DETAILED_FROM = 0.72; // below this zoom, the text of a full card is too small
 const ANNOTATED_FROM = 0.4; // below this zoom, there are no panels and no labels
@@ -29,11 +30,11 @@ export class Scene {
     this.cards = new Map(cards.map((card) => [card.name, card]));
     grow(pen, cards, { ...space, routes: this.#routes(diagram), arrows: diagram.arrows, scale, detailed });
     const routes = this.#routes(diagram);
-    this.links = linksOf(diagram.arrows, this.cards, readings, shown).map((link, index) => ({ ...link, route: routes[index] }));
+    for (const card of cards) card.badges = detailed ? badgeBoxes(pen, card) : smallBadgeBoxes(pen, card, transform, diagram.width);
+    this.links = linksOf(diagram.arrows, this.cards, readings, shown).map((link, index) => ({ ...link, route: endingBefore(this.cards.get(link.arrow.target).badges, routes[index]) }));
     for (const card of cards) if (detailed && this.shows(card.box)) card.dots = dotsOf(pen, card);
     const links = this.links.filter(({ route }) => this.shows(route.bounds));
-    const badges = (card) => (detailed ? badgeBoxes(pen, card) : card.badge ? [{ ...padded(card.box, 10 / zoom, 0), y: card.box.y - 16 / zoom }] : []);
-    const taken = [...space.reserved, ...cards.flatMap((card) => [padded(card.box, 2), ...card.panels.map(({ box }) => box), ...badges(card)])];
+    const taken = [...space.reserved, ...cards.flatMap((card) => [padded(card.box, 2), ...card.badges, ...card.panels.map(({ box }) => box)])];
     taken.push(...placeIntruders(links, { room: space.room, taken, scale, unit: this.unit }));
     if (scale) placeLabels(pen, links, { room: space.room, taken, scale, brief: !detailed });
   }
@@ -51,4 +52,14 @@ export class Scene {
     this.#routed = [found, ...this.#routed.filter((kept) => kept !== found)].slice(0, 4);
     return found.routes;
   }
+}
+
+/** The route, shortened so that its arrowhead is not under a badge. */
+function endingBefore(badges, route) {
+  const [x, y] = route.points.at(-1);
+  const badge = badges.find((box) => holds(padded(box, 6, 1), x, y));
+  const [beforeX, beforeY] = route.points.at(-2);
+  if (!badge || Math.abs(beforeX - x) > Math.abs(beforeY - y)) return route;
+  const covered = beforeY < y ? y - badge.y : badge.y + badge.height - y;
+  return route.length > covered + 12 ? measured(shortenedTo(route, route.length - covered)) : route;
 }

@@ -3,6 +3,7 @@
 import { t } from "../../../lib/text.js";
 import { drawTile, frameStyle } from "./card.js";
 import { attackText, figuresOf, gaugeOf, queuedOf, queuedText } from "./card_model.js";
+import { LONG_QUEUE } from "./explanations.js";
 import { errorTone, perSecond } from "./figures.js";
 import { clamp } from "./geometry.js";
 
@@ -21,15 +22,19 @@ export function drawSmallCard(pen, card, box) {
   });
 }
 
-/** The badge of a small card. Where the card is too small for its name, the badge has it. */
-export function drawSmallBadge(pen, { name, badge, tone, reading }, box, canvasWidth) {
-  const pill = badge ?? (reading.blocked_on && box.height >= TINY ? { text: t("Blocked on {name}", { name: reading.blocked_on }), fill: "unknown" } : null);
-  if (!pill || (box.height < TINY && !tone)) return;
-  const shown = box.height < TINY ? { ...pill, text: `${name}: ${pill.text}` } : pill;
-  const width = Math.min(pen.pillWidth(shown, 10), box.height < TINY ? 220 : box.width + 20);
-  const x = width < box.width - 12 ? box.x + 6 : box.x + (box.width - width) / 2;
-  const inView = box.x >= 0 && box.x + box.width <= canvasWidth;
-  pen.pill(shown, inView ? clamp(x, 2, canvasWidth - width - 2) : x, box.y - (box.height < TINY ? 9 : 6), { size: 10, width });
+/** The badge of a small card as [{pill, size, x, y, width, height}] in world coordinates, like badgeBoxes. If the card is too small for its
+ *  name, the badge has it. */
+export function smallBadgeBoxes(pen, { name, badge, tone, box, part }, { x: shift, zoom }, canvasWidth) {
+  const tiny = box.height * zoom < TINY;
+  const guessed = !tiny && part.guessed?.length && { text: t("guessed"), fill: "raised", ink: "unknown", stroke: "wireWarn" };
+  if (!(badge || guessed) || (tiny && !tone)) return [];
+  const full = tiny ? { ...badge, text: `${name}: ${badge.text}` } : badge ?? guessed;
+  const pill = pen.pillWidth(full, 10) > (box.width + 18) * zoom ? { ...full, sign: null } : full;
+  const size = (badge ? 10 : 8.5) / zoom;
+  const width = Math.min(pen.pillWidth(pill, size * zoom) / zoom, Math.max(box.width + 18, (tiny ? 220 : 124) / zoom));
+  const x = width < box.width - 20 ? box.x + 10 : box.x + (box.width - width) / 2;
+  const [left, right] = [Math.min(box.x, (2 - shift) / zoom), Math.max(box.x + box.width, (canvasWidth - 2 - shift) / zoom)];
+  return [{ pill, size, x: clamp(x, left, right - width), y: box.y - size * (tiny ? 1.75 : 1.4), width, height: size * 1.7 }];
 }
 
 function drawName(pen, { name, kind }, { width, height }) {
@@ -43,33 +48,36 @@ function drawName(pen, { name, kind }, { width, height }) {
 
 function drawSummary(pen, card, { width, height }) {
   const { name, kind } = card;
-  const edge = width < 90 ? 5 : 8;
-  const tile = height >= 60 ? 20 : 15;
+  const edge = width < 70 ? 4 : width < 90 ? 6 : 8;
+  const tile = height >= 60 ? 20 : height >= 44 ? 15 : 12;
   const withTile = pen.widthOf([[name, "", true]], 10.5) <= width - 2 * edge - tile - 3;
   const left = edge + (withTile ? tile + 3 : 0);
   const top = height >= 60 ? 7 : 3.5;
   if (withTile) drawTile(pen, kind, edge - 1, top, tile);
-  pen.text(name, left, top + tile / 2 + 4, { size: width < 90 ? 11 : 12, least: 9, bold: true, colour: kind === "attacker" ? WHITE : "ink", width: width - left - edge + 2 });
+  const title = { size: width < 70 ? 10 : width < 90 ? 11 : 12, least: 8.5, colour: kind === "attacker" ? WHITE : "ink", width: width - left - edge + 3 };
+  pen.text(name, left, top + tile / 2 + 3.5, { ...title, bold: pen.widthOf([[name, "", true]], 9) <= title.width });
   const room = height - top - tile - (kind === "attacker" ? 3 : 10);
-  const rows = rowsOf(pen, card, width - 2 * edge).slice(0, Math.max(1, Math.floor(room / 12.5)));
+  const count = Math.max(1, Math.floor(room / 12));
+  const rows = rowsOf(pen, card, width - 2 * edge, count).slice(0, count);
   const step = Math.min(15, room / rows.length);
-  rows.forEach((spans, row) => pen.spans(spans, edge, top + tile + step * (row + 0.5) + 4, { size: 10.5, least: 9, width: width - 2 * edge + 1 }));
+  rows.forEach((spans, row) => pen.spans(spans, edge, top + tile + step * (row + 0.5) + 4, { size: width < 70 ? 9.5 : 10.5, least: 9, width: width - 2 * edge + 1 }));
   if (kind === "attacker") return;
   const { share, colour } = gaugeOf(card);
   pen.bar({ x: edge, y: height - (height >= 60 ? 10 : 7), width: width - 2 * edge, height: height >= 60 ? 4 : 3 }, [[Math.min(1, share ?? 0), colour]]);
   card.drawSmallBody?.(pen, { x: edge, y: top + tile + step * rows.length + 6, width: width - 2 * edge, height: room - step * rows.length - 10 });
 }
 
-/** Rows of spans, the most urgent first. */
-function rowsOf(pen, card, width) {
+/** Rows of spans, the most urgent first. Each has the first of its wordings that fits. */
+function rowsOf(pen, card, width, count) {
   if (card.kind === "attacker") return pen.wrap(attackText(card)[0], width, { size: 10.5 }).map((line) => [[line, WHITE]]);
   const [, [p99, , p99Colour], [errors, , errorColour]] = figuresOf(card);
   const queued = queuedOf(card);
   const failing = errorTone(card.reading.errors) !== "ok";
+  const [rate, latency] = [[perSecond(card.reading.rate), "ink", true], [p99, p99Colour, true]];
   return [
-    failing && [[t("{share} errors", { share: errors }), errorColour, true]],
-    queued >= 10 && [[queuedText(queued), "unknown", true]],
-    [[perSecond(card.reading.rate), "ink", true]],
-    [["p99 ", "ink3"], [p99, p99Colour, true]],
-  ].filter(Boolean);
+    failing && [[[t("{share} errors", { share: errors }), errorColour, true]], [[t("{share} errors", { share: errors }), errorColour]], [[`× ${errors}`, errorColour, true]]],
+    queued >= LONG_QUEUE && [[[queuedText(queued), "unknown", true]], [[queuedText(queued), "unknown"]]],
+    [...(count === 1 ? [[[rate[0], "ink2"], [" · ", "ink3"], [p99, p99Colour === "ink" ? "ink2" : p99Colour]]] : []), [rate]],
+    count > 1 && [[["p99 ", "ink3"], latency], [latency]],
+  ].filter(Boolean).map((wordings) => wordings.find((spans) => pen.widthOf(spans, 9) <= width)).filter(Boolean);
 }
