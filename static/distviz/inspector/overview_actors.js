@@ -26,7 +26,7 @@ export function Overview({ desk }) {
       <${Promises} desk=${desk} lane=${lane} index=${index} /></section>`)}
     <${LaneTable} lanes=${lanes} rows=${counters(desk, frames)} caption=${t("Current counters")} />
     <p class="quiet-text small counters-note">${sampled && t("Gauge metrics show the latest sample, taken at {time}.", { time: moment(sampled.gauges_ns, desk.duration_ns) })}
-      ${" "}${t("Pale dots are slow-motion replays of messages that have already arrived; they do not count as in flight.")}</p>
+      ${" "}${desk.kernel.slowedMessages !== false && t("Pale dots are slow-motion replays of messages that have already arrived; they do not count as in flight.")}</p>
     ${frames.map((frame, index) => frame && html`<${Waiting} key=${index} desk=${desk} frame=${frame} index=${index} title=${titled(t("Awaiting a response"), lanes[index])} />`)}
     ${frames.map((frame, index) => frame && html`<${Nodes} key=${index} desk=${desk} frame=${frame} store=${lanes[index].store} title=${titled(t("Nodes"), lanes[index])} />`)}`;
 }

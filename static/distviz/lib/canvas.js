@@ -6,10 +6,8 @@ const TOKENS = {
   failedSoft: "--failed-soft", stoppedSoft: "--stopped-soft", accentSoft: "--accent-soft", accent: "--accent", accentInk: "--accent-ink", ok: "--ok", unknown: "--unknown",
   failed: "--failed", stopped: "--stopped", lane1: "--lane-1", lane2: "--lane-2", lane3: "--lane-3",
   lane4: "--lane-4", focus: "--focus", font: "--font", mono: "--mono",
-  wireOk: "--wire-ok", wireWarn: "--wire-warn", wireBad: "--wire-bad", queued: "--queued", attack: "--attack",
 };
 
-const KINDS = ["clients", "balancer", "gateway", "service", "cache", "store", "queue", "function", "attacker"];
 const HUES = Array.from({ length: 8 }, (_, hue) => `--hue-${hue}`);
 const AGES = Array.from({ length: 4 }, (_, grade) => `--age-${grade}`);
 
@@ -20,7 +18,6 @@ export function readTheme(element = document.documentElement) {
   for (const [name, token] of Object.entries(TOKENS)) theme[name] = style.getPropertyValue(token).trim();
   theme.hues = HUES.map((token) => style.getPropertyValue(token).trim());
   theme.ages = AGES.map((token) => style.getPropertyValue(token).trim());
-  theme.kinds = Object.fromEntries(KINDS.map((kind) => [kind, ["", "-soft"].map((end) => style.getPropertyValue(`--kind-${kind}${end}`).trim())]));
   theme.font ||= "system-ui, sans-serif";
   theme.mono ||= "ui-monospace, monospace";
   return theme;

@@ -46,6 +46,7 @@
 //   panels                        replacements for Trail, VerdictStrip, Lane and Inspector
 // Inspector of actors, all optional
 //   nodeNotes(frame)              a function from a node's id to a short note on its state, such as "declared dead"; "" for none
+//   slowedMessages                false if the Picture does not replay individual messages
 //   nodeRows(node)                further rows of a node's table: [{name, value(frame)}]
 //   NodeDetails, hidesField(node, name)   a section above a node's fields, {desk, node}, and the fields that it replaces
 //   OperationDetails              a section below an operation: {desk, store, version, request, from_ns, until_ns}

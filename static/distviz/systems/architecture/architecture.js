@@ -7,6 +7,7 @@ import { refinements } from "../../trace/cluster.js";
 import { withLevels } from "./levels.js";
 import { workload } from "./clients.js";
 import { keyMeasureOf } from "./key_measure.js";
+import { signNotes, signs } from "./picture/legend.js";
 import { findings, standingOf } from "./status.js";
 import { Waterfall } from "./waterfall.js";
 
@@ -30,7 +31,10 @@ const Outcome = new LazyModule(() => import("./results.js")).component("Outcome"
 
 /** See stage/adapters.js. */
 export function adapt(kernel) {
-  return { findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, Outcome, OperationDetails: Waterfall, selectionOf };
+  return {
+    findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, Outcome, OperationDetails: Waterfall, selectionOf,
+    signs, hands: () => ({ ...kernel.hands(), signs: signNotes() }), slowedMessages: false,
+  };
 }
 
 /** A card or an arrow stands for the first instances of its components. */

@@ -7,7 +7,6 @@ import { KINDS } from "./icons.js";
 
 export const RADIUS = 10;
 const DOT = { radius: 3.6, step: 9.5 };
-const WHITE = "#ffffff";
 
 /** The fill and the border of a card. */
 export function frameStyle({ kind, tone, idle }, theme) {
@@ -70,14 +69,14 @@ function drawHead(pen, { name, kind, subtitle, dots, box }) {
   const hostile = kind === "attacker";
   const width = (box.width > CARD.width ? 190 : box.width) - 49 - 8;
   drawTile(pen, kind, 10, 10, 32);
-  pen.text(name, 49, 23, { size: 13.5, bold: true, colour: hostile ? WHITE : "ink", width: dots[0]?.inline ? dots[0].x - box.x - 49 - 6 : width, least: 10.5 });
-  pen.text(subtitle, 49, 39, { colour: hostile ? "#f6d3d0" : "ink3", width });
+  pen.text(name, 49, 23, { size: 13.5, bold: true, colour: hostile ? "onAttack" : "ink", width: dots[0]?.inline ? dots[0].x - box.x - 49 - 6 : width, least: 10.5 });
+  pen.text(subtitle, 49, 39, { colour: hostile ? "onAttack2" : "ink3", width });
 }
 
 function drawAttack(pen, card) {
   const [title, explanation] = attackText(card);
-  pen.text(title, 12, 66, { size: 13.5, bold: true, colour: WHITE, width: CARD.width - 24 });
-  pen.wrap(explanation, CARD.width - 22).forEach((line, row) => pen.text(line, 12, 84 + 15 * row, { colour: "#f6d3d0", width: CARD.width - 22 }));
+  pen.text(title, 12, 66, { size: 13.5, bold: true, colour: "onAttack", width: CARD.width - 24 });
+  pen.wrap(explanation, CARD.width - 22).forEach((line, row) => pen.text(line, 12, 84 + 15 * row, { colour: "onAttack2", width: CARD.width - 22 }));
 }
 
 /** Rate, p99 and errors in three columns from `left` to `right`. */
@@ -106,7 +105,7 @@ function drawFigures(pen, card) {
 }
 
 /** Serving: a disc. Starting: a ring. Draining: a half disc. Paused: two bars. Down: a cross. */
-function drawDot(pen, { instance: { id, state, slow, stalled }, x, y, radius }, { tone, bottleneck, reading }, marks) {
+export function drawDot(pen, { instance: { id, state, slow, stalled }, x, y, radius }, { tone, bottleneck, reading } = {}, marks = null) {
   const colour = state === "unknown" ? "line2" : bottleneck ? "failed" : slow || stalled || (tone === "warn" && reading.blocked_on) ? "queued" : "accent";
   const r = radius * 0.85;
   if (state === "down") for (const side of [-r, r]) pen.line([[x - r, y - side], [x + r, y + side]], { stroke: "failed", weight: radius / 2, cap: "round" });
@@ -118,5 +117,5 @@ function drawDot(pen, { instance: { id, state, slow, stalled }, x, y, radius }, 
     pen.context.arc(x, y, r, 0, Math.PI);
     pen.paint({ fill: "stopped" });
   }
-  if (id && marks.nodes.has(id)) pen.disc(x, y, radius + 2.2, { stroke: "focus", weight: 1.5 });
+  if (id && marks?.nodes.has(id)) pen.disc(x, y, radius + 2.2, { stroke: "focus", weight: 1.5 });
 }

@@ -7,7 +7,6 @@ import { SIGNS, kindOf, kindTitle } from "./icons.js";
 
 const NO_READING = { instances: [] };
 const SLOW_MS = 1000;
-const WHITE = "#ffffff";
 
 /** {name, part, kind, reading, instances, subtitle, tone: "bad" | "warn" | "down" | null, badge, bottleneck, error, idle}.
  *  `shown`: the frame, whose instance states are more recent than the last sample. */
@@ -44,7 +43,7 @@ function subtitleOf({ part, kind, reading, instances }) {
 /** The gravest thing that is wrong with the component. */
 function conditionOf({ reading, instances, bottleneck, threat, error, idle, kind }) {
   const badge = (tone, text, sign, more) => ({ tone, badge: { text, sign, fill: TONES[tone]?.text, ...more } });
-  const attack = (text) => badge("bad", text, SIGNS.attack, { fill: "attack", ink: WHITE });
+  const attack = (text) => badge("bad", text, SIGNS.attack, { fill: "attack", ink: "onAttack" });
   const count = (state) => instances.filter((instance) => instance.state === state).length;
   if (error) return badge("bad", t("Error"), SIGNS.error);
   if (idle) return { tone: null, badge: { text: t("not connected"), fill: "surface", ink: "ink2", stroke: "line2" } };

@@ -72,7 +72,7 @@ export function dotsAt(streams, seconds, unit) {
 export function drawDots(pen, dots, unit) {
   for (const [shape, { style, add }] of Object.entries(SHAPES)) {
     const paint = style(unit);
-    for (let first = 0; first < dots[shape].length; first += 16) { // short paths rasterise faster than one that spans the canvas
+    for (let first = 0; first < (dots[shape]?.length ?? 0); first += 16) { // short paths rasterise faster than one that spans the canvas
       pen.context.beginPath();
       for (const dot of dots[shape].slice(first, first + 16)) add(pen.context, dot, dot.radius);
       pen.paint(paint);

@@ -5,8 +5,6 @@ import { RADIUS, drawTile } from "./card.js";
 import { encloses, measured, overlap, padded, passesThrough, pointAt } from "./geometry.js";
 import { SIGNS } from "./icons.js";
 
-const WHITE = "#ffffff";
-
 export function threatTitle(type) {
   return { spoofing: t("Spoofed responses"), tampering: t("Message tampering"), replay: t("Replay attack") }[type] ?? type;
 }
@@ -40,13 +38,13 @@ export function placeIntruders(links, { room, taken, scale, unit }) {
 export function drawIntrusion(pen, { sign, intruder, threats }) {
   const { x, y, width } = sign.box;
   pen.disc(x + width / 2, y + width / 2, width / 2, { fill: sign.fill, stroke: "surface", weight: width / 11 });
-  pen.icon(sign.icon, x + width * 0.18, y + width * 0.18, width * 0.64, sign.fill === "attack" ? WHITE : "surface", 2.4);
+  pen.icon(sign.icon, x + width * 0.18, y + width * 0.18, width * 0.64, sign.fill === "attack" ? "onAttack" : "surface", 2.4);
   if (!intruder) return;
   pen.box(intruder.box, RADIUS, { fill: pen.theme.kinds.attacker[1] });
   pen.within({ ...intruder.box, zoom: intruder.scale }, () => {
     drawTile(pen, "attacker", 10, 10, 32);
-    pen.text(t("Attacker"), 49, 23, { size: 13.5, bold: true, colour: WHITE, width: 118 });
-    pen.text(t("on the network"), 49, 39, { colour: "#f6d3d0", width: 118 });
-    threats.forEach(({ type }, row) => pen.text(threatTitle(type), 12, 63 + 17 * row, { size: 12.5, bold: true, colour: WHITE, width: 152 }));
+    pen.text(t("Attacker"), 49, 23, { size: 13.5, bold: true, colour: "onAttack", width: 118 });
+    pen.text(t("on the network"), 49, 39, { colour: "onAttack2", width: 118 });
+    threats.forEach(({ type }, row) => pen.text(threatTitle(type), 12, 63 + 17 * row, { size: 12.5, bold: true, colour: "onAttack", width: 152 }));
   });
 }

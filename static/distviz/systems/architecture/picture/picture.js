@@ -11,6 +11,7 @@ import { within } from "../../../layouts/ways.js";
 import { sizeCanvas } from "../../../lib/canvas.js";
 import { clusterFrame } from "../../../trace/cluster.js";
 import { readingsAt } from "../readings.js";
+import { withDiagramColours } from "./colours.js";
 import { Diagram } from "./diagram.js";
 import { dotsAt, drawDots, streamsOf } from "./dots.js";
 import { boundsOf, crosses, distanceTo, holds, middleOf, padded } from "./geometry.js";
@@ -47,7 +48,7 @@ export class Picture {
   }
 
   setTheme(theme) {
-    this.theme = theme;
+    this.theme = withDiagramColours(theme);
     this.#inputs = {};
   }
 

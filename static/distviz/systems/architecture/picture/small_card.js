@@ -7,7 +7,6 @@ import { LONG_QUEUE } from "./explanations.js";
 import { errorTone, perSecond } from "./figures.js";
 import { clamp } from "./geometry.js";
 
-const WHITE = "#ffffff";
 const TINY = 36; // below this height a card has only its name
 
 /** `box`: the card on the screen. */
@@ -42,7 +41,7 @@ function drawName(pen, { name, kind }, { width, height }) {
   const size = width < 44 ? 8 : 9;
   const lines = pen.wrap(name, width - 4, { size, most: height >= 2 * size + 3 ? 2 : 1 });
   lines.forEach((line, row) => {
-    pen.text(line, width / 2, height / 2 + size * (0.36 + 1.05 * (row - (lines.length - 1) / 2)), { size, least: size, colour: kind === "attacker" ? WHITE : "ink", align: "center", width: width - 3 });
+    pen.text(line, width / 2, height / 2 + size * (0.36 + 1.05 * (row - (lines.length - 1) / 2)), { size, least: size, colour: kind === "attacker" ? "onAttack" : "ink", align: "center", width: width - 3 });
   });
 }
 
@@ -54,7 +53,7 @@ function drawSummary(pen, card, { width, height }) {
   const left = edge + (withTile ? tile + 3 : 0);
   const top = height >= 60 ? 7 : 3.5;
   if (withTile) drawTile(pen, kind, edge - 1, top, tile);
-  const title = { size: width < 70 ? 10 : width < 90 ? 11 : 12, least: 8.5, colour: kind === "attacker" ? WHITE : "ink", width: width - left - edge + 3 };
+  const title = { size: width < 70 ? 10 : width < 90 ? 11 : 12, least: 8.5, colour: kind === "attacker" ? "onAttack" : "ink", width: width - left - edge + 3 };
   pen.text(name, left, top + tile / 2 + 3.5, { ...title, bold: pen.widthOf([[name, "", true]], 9) <= title.width });
   const room = height - top - tile - (kind === "attacker" ? 3 : 10);
   const count = Math.max(1, Math.floor(room / 12));
@@ -69,7 +68,7 @@ function drawSummary(pen, card, { width, height }) {
 
 /** Rows of spans, the most urgent first. Each has the first of its wordings that fits. */
 function rowsOf(pen, card, width, count) {
-  if (card.kind === "attacker") return pen.wrap(attackText(card)[0], width, { size: 10.5 }).map((line) => [[line, WHITE]]);
+  if (card.kind === "attacker") return pen.wrap(attackText(card)[0], width, { size: 10.5 }).map((line) => [[line, "onAttack"]]);
   const [, [p99, , p99Colour], [errors, , errorColour]] = figuresOf(card);
   const queued = queuedOf(card);
   const failing = errorTone(card.reading.errors) !== "ok";
