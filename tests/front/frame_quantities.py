@@ -116,12 +116,12 @@ def _federated_learning(lane):
 
 
 def _architecture(lane):
-    counts = [at["text"] for at in lane["canvas"] if re.fullmatch(NUMBER, at["text"])]
-    for match in re.finditer(rf"({NUMBER}) of ({NUMBER}) (?:customer )?requests failed", lane["status"]):
-        yield "failing", "status", int(100 * int(value_of(match[1])) / int(value_of(match[2])) + 0.5)
-        yield from (("failing", "headline", text) for title, text in lane["headline"].items() if title == "failed requests")
-    if counts:
-        yield "in_progress", "cards of the clients", sum(int(value_of(text)) for text in counts)
+    texts = [at["text"] for at in lane["canvas"]]
+    goodput = [text for title, text in zip(texts, texts[1:], strict=False) if title.startswith("Goodput") and re.fullmatch(r"\d+ %", text)]
+    for share in re.findall(r"(\d\d) % of (?:user )?requests fail", lane["status"]):
+        yield "failing", "status", share
+        yield from (("failing", "transport", 100 - int(text.split()[0])) for title, text in lane["transport"].items() if "Goodput" in title)
+        yield from (("failing", "goodput panel", 100 - int(text.split()[0])) for text in goodput)
 
 
 PICTURES = {

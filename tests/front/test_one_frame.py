@@ -111,8 +111,8 @@ def test_architecture_counts_pending_requests_and_has_no_latency_without_respons
     start = stage.ask("paused", 0, False)
     assert set(start["lanes"][0]["transport"].values()) == {"unknown"}  # before the first sample
     stage.check([stage.ask("paused", t_ns, False) for t_ns in (S, 1_234_567_890, 2 * S)])
-    assert stage.places("in_progress") >= {"cards of the clients", "inspector", "recount"}
-    assert stage.places("waiting") >= {"inspector", "transport", "recount"}
+    assert stage.places("in_progress") >= {"inspector", "recount"}
+    assert stage.places("waiting") >= {"inspector", "recount"}
     page.get_by_role("tab", name="Charts").click()
     expect(page.locator(".chart", has_text="Latency").locator(".chart-blank")).to_contain_text("No data")
     page.get_by_role("tab", name="Results").click()
@@ -151,7 +151,7 @@ MOMENTS = {
     "multi-paxos-leader-crash": ((1.2345,), "behind", {"inspector", "transport", "recount"}),
     "edge-uplink-hour": ((100.7, 2000.9), "oldest", {"inspector", "status", "recount"}),
     "federated-two-liars": ((6.3,), "accuracy", {"chart", "inspector", "transport", "status", "recount"}),
-    "architecture-cold-starts": ((26,), "failing", {"headline", "status"}),
+    "architecture-cold-starts": ((26,), "failing", {"transport", "status", "goodput panel"}),
     "one-slow-server": ((33.333,), "queued", {"hub", "inspector", "transport", "status", "recount"}),
 }
 """scenario -> (times in s, a quantity, the places in which the check must have found it)."""

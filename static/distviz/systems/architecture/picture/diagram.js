@@ -7,6 +7,7 @@ import { boundsOf, overlap, padded } from "./geometry.js";
 const MARGIN = { side: 14, top: 24, bottom: 30 }; // on the screen; badges and footers need some room
 const PANEL = { x: 14, y: 14, width: 252, height: 112 };
 const STRIP_HEIGHT = 34;
+const STEADY_PX = 64;
 
 export class Diagram {
   /** Sets parts, arrows, positions, bands, direction and boxes: Map(name -> box). */
@@ -23,14 +24,16 @@ export class Diagram {
     this.boxes = this.#boxes();
   }
 
-  /** Keeps the layout through small changes of size, so that cards do not jump when a side panel opens. */
+  /** Keeps the layout through small changes of height, so that cards do not jump when the status line gains a line. */
   #automatic() {
-    const room = { width: this.width, height: this.height - STRIP_HEIGHT };
-    const direction = this.width < Math.min(this.height, 620) || this.width < 0.75 * this.height ? "TB" : "LR";
-    this.layouts[direction] ??= new Layouts(this.parts, this.arrows, direction);
-    const best = this.layouts[direction].best(room);
-    if (this.layout?.direction !== direction || zoomOf(this.layout, room) < 0.85 * zoomOf(best, room)) this.layout = { ...best, direction };
-    this.direction = direction;
+    const { width, height, layout } = this;
+    if (layout?.room.width !== width || Math.abs(layout.room.height + STRIP_HEIGHT - height) > STEADY_PX) {
+      const room = { width, height: height - STRIP_HEIGHT };
+      const direction = width < Math.min(height, 620) || width < 0.75 * height ? "TB" : "LR";
+      this.layouts[direction] ??= new Layouts(this.parts, this.arrows, direction);
+      this.layout = { ...this.layouts[direction].best(room), direction, room };
+    }
+    this.direction = this.layout.direction;
     return this.layout.positions;
   }
 
