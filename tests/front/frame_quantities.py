@@ -2,6 +2,7 @@
 
 import re
 from collections import defaultdict
+from itertools import pairwise
 
 NUMBER = r"\d+(?:,\d{3})*(?:\.\d+)?"
 COUNTERS = {
@@ -117,7 +118,7 @@ def _federated_learning(lane):
 
 def _architecture(lane):
     texts = [at["text"] for at in lane["canvas"]]
-    goodput = [text for title, text in zip(texts, texts[1:], strict=False) if title.startswith("Goodput") and re.fullmatch(r"\d+ %", text)]
+    goodput = [text for title, text in pairwise(texts) if title.startswith("Goodput") and re.fullmatch(r"\d+ %", text)]
     for share in re.findall(r"(\d\d) % of (?:user )?requests fail", lane["status"]):
         yield "failing", "status", share
         yield from (("failing", "transport", 100 - int(text.split()[0])) for title, text in lane["transport"].items() if "Goodput" in title)

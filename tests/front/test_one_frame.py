@@ -109,7 +109,7 @@ def test_gauges_match_node_state_between_samples_at_actions_and_in_charts(page, 
 def test_architecture_counts_pending_requests_and_has_no_latency_without_responses(page, site):
     stage = Stage(page, site, FakeCluster(FAILING_SERVICE))
     start = stage.ask("paused", 0, False)
-    assert set(start["lanes"][0]["transport"].values()) == {"unknown"}  # before the first sample
+    assert set(start["lanes"][0]["transport"].values()) == {"–"}  # before the first sample
     stage.check([stage.ask("paused", t_ns, False) for t_ns in (S, 1_234_567_890, 2 * S)])
     assert stage.places("in_progress") >= {"inspector", "recount"}
     assert stage.places("waiting") >= {"inspector", "recount"}

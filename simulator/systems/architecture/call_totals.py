@@ -110,7 +110,7 @@ class _Tally:
         return np.bincount(self.cells[mask], minlength=self.shape[0] * self.shape[1]).reshape(self.shape)
 
     def sum(self, mask: Bools, values: Ints | Floats) -> Floats:
-        return np.bincount(self.cells, values * mask, self.shape[0] * self.shape[1]).reshape(self.shape)
+        return np.bincount(self.cells, values * mask, self.shape[0] * self.shape[1]).astype(float).reshape(self.shape)
 
 
 def _cpu_s(part: Drawn, endpoint: str) -> float:

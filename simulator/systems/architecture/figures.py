@@ -23,7 +23,7 @@ from simulator.systems.architecture.queues import pending
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.sample_buffer import Samples
 from simulator.systems.architecture.sliding_window import SlidingWindow, window_for
-from simulator.systems.architecture.usage import billed, busy_ns, component_utilisation, function_shares, functions_ns
+from simulator.systems.architecture.usage import billed, busy_ns, component_utilisation, function_shares, functions_ns, unready_ns
 
 Columns = dict[str, NDArray[np.number]]
 Values = dict[str, Floats | Ints | Bools]
@@ -107,7 +107,8 @@ class Figures:
             "sent": links["attempts"] - attack, "attack_sent": attack, "ended": links["ended"], "wait_ns": links["wait_time"],
             "retries": links["retries"] - logged["attack_retries"] - samples.attack_retries_open,
             "requests": clients["sent"], "requests_failed": clients["failed"], "origins": state.failure_origins,
-            "busy_ns": busy_ns(state), "core_queue_ns": nodes["core_queue_area"] + nodes["core_queue"] * now,
+            "busy_ns": busy_ns(state), "unready_ns": unready_ns(state),
+            "core_queue_ns": nodes["core_queue_area"] + nodes["core_queue"] * now,
             "threads_ns": nodes["thread_area"] + (nodes["threads"] - nodes["free_threads"]) * now,
             "thread_queue_ns": nodes["thread_queue_area"] + nodes["thread_queue"] * now, "responses": nodes["responses"],
             "held": nodes["threads"] - nodes["free_threads"], "open": links["attempts"] - attack - logged["logged"],
@@ -166,9 +167,10 @@ class Figures:
     def _use(self, samples: Samples, recent: dict[str, Floats], span: Ints) -> Values:
         """Utilisation, and `completed`: the calls of all clients that its work in the window amounts to, per second."""
         state, nodes = samples.state, samples.state.nodes
-        cores = component_utilisation(state, recent["busy_ns"] / span / nodes["cores"], recent["core_queue_ns"] / span, self._is_database)
-        pool = component_utilisation(state, recent["threads_ns"] / span / np.maximum(nodes["threads"], 1), recent["thread_queue_ns"] / span,
-                                     self._is_database)
+        cores, pool = (
+            component_utilisation(state, recent[used] / span / np.maximum(nodes[size], 1), recent[queue] / span, self._is_database,
+                                  recent["unready_ns"] / span)
+            for used, size, queue in (("busy_ns", "cores", "core_queue_ns"), ("threads_ns", "threads", "thread_queue_ns")))
         shares = function_shares(self._run.state, recent["billed_s"] * S / span, recent["invoked_ns"] / span)
         cores[:, self._is_function] = pool[:, self._is_function] = np.minimum(shares, 1.0)
         cores[:, self._is_client] = 0.0
@@ -212,6 +214,6 @@ def _awaited_by_users(run: Run) -> Bools:
 
 def _request_labels(run: Run) -> list[str]:
     """A short name for each request type: its endpoint or else its component, or the full name if that is ambiguous."""
-    asks = [(ask.part, ask.endpoint) if ask else (client.name, "") for client in run.config.clients for ask in [*client.asks] or [None]]
+    asks = [ask for client in run.config.clients for ask in [(own.part, own.endpoint) for own in client.asks] or [(client.name, "")]]
     uses = Counter(endpoint or part for part, endpoint in set(asks))
     return [endpoint or part if uses[endpoint or part] == 1 else f"{part}.{endpoint}".rstrip(".") for part, endpoint in asks]

@@ -12,11 +12,13 @@ from simulator.systems.architecture.bottleneck import RESOURCES, Bottleneck
 from simulator.systems.architecture.diagnosis import diagnose
 from simulator.systems.architecture.kernel.layout import nodes_of
 from simulator.systems.architecture.run import Run
-from simulator.systems.architecture.usage import snapshot
+from simulator.systems.architecture.usage import calm_utilisations, snapshot
 
 WINDOW_NS = 2 * S
 SAMPLES_PER_DIAGNOSIS = 5
 """A diagnosis costs as much as several samples. After an action there is one at the next sample."""
+SAMPLES_PER_CALM_DIAGNOSIS = 40
+"""While nothing is saturated, a diagnosis only names what would saturate first, and the utilisation needs none."""
 COLUMNS = {"bottleneck": "i4", "bottleneck_resource": "u1", "bottleneck_utilisation": "f4", "saturated": "u1", "queued_at": "i4",
            "queued": "u4", "refused_at": "i4", "refused_share": "f4"}
 NONE = Bottleneck(-1, RESOURCES[0], nan, False)
@@ -59,8 +61,14 @@ class Recent:
         now, earlier = snapshot(self._run.state, self.backlog), self._snapshots
         while len(earlier) > 1 and earlier[1].at_ns <= now.at_ns - WINDOW_NS:
             earlier.popleft()
-        components, diagnosis = diagnose(self._run, earlier[0], now)
+        run, last_action_ns, calm = self._run, int(self._run.state.cells["last_action"][0]), None
+        is_due = self._samples % SAMPLES_PER_CALM_DIAGNOSIS == 0 or last_action_ns != self._last_action_ns
+        if not is_due and self._bottleneck is not NONE and not self._bottleneck.saturated:
+            calm = calm_utilisations(run.state, run.config.parts, earlier[0], now)
+        if calm is None:
+            components, diagnosis = diagnose(run, earlier[0], now)
+            self._bottleneck, self._last_action_ns = diagnosis.bottleneck() or NONE, last_action_ns
         earlier.append(now)
-        self.utilisation = [nan if used.kind == "clients" else used.utilisation for used in components]
+        shares = [used.utilisation for used in components] if calm is None else calm.tolist()
+        self.utilisation = [nan if part.kind == "clients" else share for part, share in zip(run.config.parts, shares, strict=True)]
         self.highest = max((share for share in self.utilisation if not isnan(share)), default=nan)
-        self._bottleneck, self._last_action_ns = diagnosis.bottleneck() or NONE, int(self._run.state.cells["last_action"][0])

@@ -19,6 +19,7 @@ COUNTS = ("responses", "refusals", "honest_responses", "rejected", "throttled", 
 """The fields of Node that are rows of `Snapshot.counts`."""
 LINK_COUNTS = ("attempts", "retries", "ended", "failures", "timeouts", "wait_time", "wasted_time", "network_time")
 """The fields of Link that are rows of `Snapshot.links`."""
+FAILED_ATTEMPTS = [LINK_COUNTS.index(name) for name in ("failures", "timeouts")]
 POOLS = {"service": "threads", "store": "connections", "gateway": "connections", "function": "concurrency", "queue": "deliveries"}
 EARLIER_CALLS = 1e-6
 """The weight of a call before the window."""
@@ -208,6 +209,18 @@ def usage(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot)
     pool_use = map(Resource, pools.tolist(), means[Area.BUSY_THREADS], means[Area.THREAD_QUEUE], counts[1])
     return list(map(Usage, [part.kind for part in parts], map(_pool_name, parts), core_use, pool_use, means[Area.CALLS_IN_PROGRESS],
                     accounts, may_grow.tolist(), *np.array(sent, np.int64).tolist(), *counts[2:]))
+
+
+def calm_utilisations(state: State, parts: Sequence[Drawn], before: Snapshot, now: Snapshot) -> Floats | None:
+    """Usage.utilisation of each component if nothing can be saturated, because no call failed or was held up for long; else None."""
+    mean, backlog = (now.areas - before.areas) / max(1, now.at_ns - before.at_ns), now.backlog
+    queued = np.add.reduceat(mean[Area.CORE_QUEUE] + mean[Area.THREAD_QUEUE], state.components["first_node"])
+    if (queued.max() >= 1 or state.cells["degraded"][0] or (backlog.deferred + backlog.unreachable).any()
+            or (now.links[FAILED_ATTEMPTS] != before.links[FAILED_ATTEMPTS]).any()):
+        return None
+    shares = np.where(state.nodes["pool"] >= 0, _pool_shares(state, mean), mean[Area.BUSY_CORES] / state.nodes["cores"])
+    is_database = np.array([part.kind == "store" for part in parts])
+    return component_utilisation(state, shares, mean[Area.CORE_QUEUE], is_database, mean[Area.UNREADY])
 
 
 def function_shares(state: State, busy: Floats, served: Floats) -> Floats:

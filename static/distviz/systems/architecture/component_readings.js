@@ -36,10 +36,9 @@ export function linkReading(row, { index, source, target }) {
 }
 
 /** `changes`: Map(instance id -> {state, slow}) since the start of the segment. */
-export function componentReading(row, component, changes) {
+export function componentReading(row, component, changes, stalled) {
   const { index, kind } = component;
   const traffic = kind === "clients" ? clientTraffic(row, component) : serverTraffic(row, component);
-  const stalled = isStalled(row, component);
   const hits = row.count("hits", index);
   return {
     kind, ...traffic, p99_ms: row.value("p99_ms", index), ...resources(row, component), blocked_on: null, stalled,
@@ -98,13 +97,16 @@ export function startRate(row, { index, kind, outgoing }) {
   return kind === "queue" ? over(outgoing, row.rate, "link_sent") - over(outgoing, row.rate, "link_retries") : row.rate("begun", index);
 }
 
-/** Whether it has held calls for the whole window and completed none. A queue acknowledges at once, so its deliveries count. */
-function isStalled(row, { index, kind, incoming, outgoing, nodes }) {
-  if (!row.window_ns) return false;
-  const links = kind === "clients" || kind === "queue" ? outgoing : incoming;
-  const waiting = over(links, row.count, "link_waiting");
-  const completed = kind === "queue" ? over(links, row.count, "link_ended") : row.count("ended", index);
-  return completed === 0 && (waiting >= STALLED_FROM || (waiting > 0 && row.count("queued", index) > 0 && nodes.some(({ place }) => row.count("node_hangs", place))));
+/** The components that have held calls for the whole window and completed none. A few such calls count only if they wait for a thread that
+ *  is never released, or for a component that is stalled itself. A queue acknowledges at once, so its deliveries count. */
+export function stalledComponents(row, components) {
+  const held = ({ kind, incoming, outgoing }) => over(kind === "clients" || kind === "queue" ? outgoing : incoming, row.count, "link_waiting");
+  const completed = ({ index, kind, outgoing }) => (kind === "queue" ? over(outgoing, row.count, "link_ended") : row.count("ended", index));
+  const silent = components.filter((component) => row.window_ns && completed(component) === 0 && held(component) > 0);
+  const hangs = ({ index, nodes }) => row.count("queued", index) > 0 && nodes.some(({ place }) => row.count("node_hangs", place));
+  const stalled = new Set(silent.filter((component) => held(component) >= STALLED_FROM || hangs(component)));
+  for (const { incoming } of stalled) for (const { index, source } of incoming) if (silent.includes(source) && row.count("link_waiting", index) > 0) stalled.add(source);
+  return stalled;
 }
 
 function instancesOf(row, { index, kind, part, nodes }, changes, stalled) {

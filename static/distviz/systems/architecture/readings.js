@@ -37,7 +37,7 @@
 
 import { markAttacks, threatsAt } from "./attacks.js";
 import { findBottleneck } from "./blocking.js";
-import { componentReading, diagramOf, linkReading } from "./component_readings.js";
+import { componentReading, diagramOf, linkReading, stalledComponents } from "./component_readings.js";
 import { figuresAt, sampleTime, total } from "./figures.js";
 import { goodputOf } from "./goodput.js";
 
@@ -66,7 +66,8 @@ function read(store, segment, t_ns, changes) {
   if (!diagrams.has(segment)) diagrams.set(segment, diagramOf(segment, store.config));
   const diagram = diagrams.get(segment);
   const row = figuresAt(store, segment, t_ns);
-  const components = new Map(diagram.components.map((component) => [component.name, componentReading(row, component, changes)]));
+  const stalled = stalledComponents(row, diagram.components);
+  const components = new Map(diagram.components.map((component) => [component.name, componentReading(row, component, changes, stalled.has(component))]));
   const links = diagram.links.map((link) => linkReading(row, link));
   markAttacks(row, diagram.components, components);
   return {
