@@ -9,6 +9,7 @@ import numpy as np
 
 from simulator.judges.service import HANG_FACTOR
 from simulator.parts.jit.tables import Ints, Table
+from simulator.systems.architecture.deadlock import deadlocked_calls
 from simulator.systems.architecture.kernel.enums import NodeState, Opcode, Outcome, Recovery, RetryMode, Stage
 from simulator.systems.architecture.kernel.layout import State
 from simulator.systems.architecture.kernel.records import Task
@@ -41,7 +42,7 @@ class Unfinished(NamedTuple):
 
     backlog: Backlog
     open: Ints  # the rows of open_requests()
-    hanging: Ints  # those of them that wait, without any timeout, for a paused instance or a lost message
+    hanging: Ints  # those of them that wait, without any timeout, for a paused instance, a lost message or a deadlocked pool
 
 
 def current_backlog(state: State) -> Backlog:
@@ -80,8 +81,8 @@ def open_requests(state: State) -> Ints:
 
 
 def _hanging(state: State) -> Ints:
-    """The root tasks that wait for a stalled call through a chain of callers without timers."""
-    tasks, rows = _used_tasks(state), np.concatenate(_stalled(state))
+    """The root tasks that wait for a stalled or deadlocked call through a chain of callers without timers."""
+    tasks, rows = _used_tasks(state), np.concatenate([*_stalled(state), deadlocked_calls(state)])
     roots = [rows[:0]]
     while len(rows):
         callers = tasks["parent"][rows]

@@ -15,9 +15,9 @@ from simulator.systems.architecture.failures import ASYNCHRONOUS, FAILING, MIN_F
 from simulator.systems.architecture.usage import POOLS, Call, Usage
 
 RESOURCES = ("cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down",
-             "account", "memory", "streams", "single_flight", "slow", "errors", "network")
+             "account", "memory", "streams", "single_flight", "slow", "errors", "network", "deadlock")
 """The resources that can limit a component. Traces store the index, so new ones are appended."""
-FAULTS = ("paused", "unreachable", "down")
+FAULTS = ("paused", "unreachable", "down", "deadlock")
 SATURATED = 0.95
 MATERIAL = 0.1
 """The share of a pool that another component must hold to be a possible cause."""
@@ -70,12 +70,12 @@ class Symptom(NamedTuple):
 class Diagnosis:
     """The components in one window. down: those that were called and cannot serve. failed: requests and messages that finally failed.
 
-    optional: components whose refusals fail no request.
+    optional: components whose refusals fail no request. deadlocked: those whose threads wait for each other (deadlock.py).
     """
 
     def __init__(self, components: Sequence[Usage], calls: Sequence[Call], down: Collection[int], failed: int,
-                 optional: Collection[int] = ()) -> None:
-        self._optional = optional
+                 optional: Collection[int] = (), deadlocked: Collection[int] = ()) -> None:
+        self._optional, self._deadlocked = optional, deadlocked
         self._components, self._calls = components, calls
         self._down, self._failed = down, failed
         failures = Failures(components, calls)
@@ -153,7 +153,7 @@ class Diagnosis:
             return Cause(3.0, component_id, "down")
         if used.paused or used.unreachable:
             return Cause(3.0, component_id, "paused" if used.paused >= used.unreachable else "unreachable")
-        return None
+        return Cause(3.0, component_id, "deadlock") if component_id in self._deadlocked else None
 
     def _behind_pool(self, component_id: int, visited: frozenset[int]) -> Cause:
         """The cause of a full pool: its own size, its component's cores, or something that its calls wait for."""
@@ -192,7 +192,7 @@ class Diagnosis:
         """The causes at a component that gets `share` of its calls from a pool of which `held` places are in use."""
         used, least = self._components[component_id], MATERIAL * held
         if fault := self._fault(component_id):
-            if fault.resource == "down" or share * (used.paused + used.unreachable) >= min(least, 1.0):
+            if fault.resource in ("down", "deadlock") or share * (used.paused + used.unreachable) >= min(least, 1.0):
                 yield fault
             return
         if used.kind != "function" and share * (used.cores.used + used.cores.queued) >= least:
@@ -276,7 +276,7 @@ class Diagnosis:
         used = self._components[cause.component]
         if cause.resource == "account":
             return used.account
-        return used.pool.utilisation if cause.resource == used.pool_name else used.utilisation
+        return used.pool.utilisation if cause.resource in (used.pool_name, "deadlock") else used.utilisation
 
     def _first_to_saturate(self) -> Bottleneck | None:
         best = Cause(0.0, -1, "")

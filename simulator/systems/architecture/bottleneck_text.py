@@ -53,6 +53,11 @@ FAULTY = {
                     N_("{part} is unreachable; {count} messages are queued in {where}.")),
     "down": (N_("{part} is down."), N_("{part} is down; {count} requests are waiting for it."),
              N_("{part} is down; {count} messages are queued in {where}.")),
+    "deadlock": (
+        N_("Thread pool deadlock at {part}: its threads all wait for calls that need one of its threads."),
+        N_("Thread pool deadlock at {part}: its threads all wait for calls that need one of its threads, and {count} requests are queued."),
+        N_("Thread pool deadlock at {part}: its threads all wait for calls that need one of its threads, and {count} messages are queued "
+           "in {where}.")),
 }
 """(without a queue, with requests, with messages)."""
 CUT_OFF = N_("{where} cannot reach {part}; {count} requests are waiting for it.")

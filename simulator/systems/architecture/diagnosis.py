@@ -7,6 +7,7 @@ import numpy as np
 from simulator.systems.architecture.backlog import Backlog, current_backlog
 from simulator.systems.architecture.bottleneck import Bottleneck, Diagnosis
 from simulator.systems.architecture.bottleneck_text import sentence
+from simulator.systems.architecture.deadlock import deadlocked_components
 from simulator.systems.architecture.kernel.enums import NodeState
 from simulator.systems.architecture.result_types import BottleneckReport
 from simulator.systems.architecture.run import Run
@@ -17,7 +18,8 @@ from simulator.systems.architecture.wiring import is_look_aside
 def diagnose(run: Run, before: Snapshot, now: Snapshot) -> tuple[list[Usage], Diagnosis]:
     """The usage of each component in the window that ends now, and its diagnosis."""
     components, links = usage(run.state, run.config.parts, before, now), calls(run.state, run.config.parts, before, now)
-    return components, Diagnosis(components, links, _down(run, components), now.failed - before.failed, run.optional)
+    deadlocked = deadlocked_components(run.state, {link.target for link in links if 2 * (link.failures + link.timeouts) > link.ended})
+    return components, Diagnosis(components, links, _down(run, components), now.failed - before.failed, run.optional, deadlocked)
 
 
 def bottleneck(run: Run, backlog: Backlog, growing: Collection[int] = ()) -> Bottleneck | None:

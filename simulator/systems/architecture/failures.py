@@ -35,7 +35,7 @@ class Failures:
         is_failing = max(call.timeouts, call.failures) >= max(MIN_FAILURES, FAILING * call.ended)
         return self._origin(call, frozenset()) if is_failing else None
 
-    def _origin(self, call: Call, visited: frozenset[int]) -> Origin | None:
+    def _origin(self, call: Call, visited: frozenset[Call]) -> Origin | None:
         if 2 * call.timeouts >= call.failures:
             return self._slowest(call, visited)
         used = self._components[call.target]
@@ -44,9 +44,9 @@ class Failures:
         onward = max(self._onward(call.target, visited), key=lambda other: other.timeouts + other.failures, default=None)
         if onward is None or 2 * (onward.timeouts + onward.failures) < call.failures:
             return None
-        return self._origin(onward, visited | {call.target})
+        return self._origin(onward, visited | {onward})
 
-    def _slowest(self, call: Call, visited: frozenset[int]) -> Origin | None:
+    def _slowest(self, call: Call, visited: frozenset[Call]) -> Origin | None:
         """By Little's law, the mean number of calls in each state is proportional to the time spent in it."""
         seen, component_id = call, call.target
         while True:
@@ -60,16 +60,17 @@ class Failures:
             share = min(1.0, seen.timeouts / max(1, seen.ended))
             if 2 * sum(other.travelled for other in incoming) > max(present, queued):
                 return Origin(component_id, "network", seen.target, share)
-            own = used.cores.used if is_cache else present - queued - sum(other.awaited for other in onward)
+            awaited = sum(other.awaited for other in self._onward(component_id, frozenset()))
+            own = used.cores.used if is_cache else present - queued - awaited
             longest = max(onward, key=lambda other: other.awaited, default=None)
             if longest is None or longest.awaited <= max(own, queued):
                 return Origin(component_id, "slow", seen.target, share) if own > queued else None
             if 2 * longest.timeouts >= seen.timeouts:
                 seen = longest
-            component_id, visited = longest.target, visited | {component_id}
+            component_id, visited = longest.target, visited | {longest}
 
-    def _onward(self, component_id: int, visited: frozenset[int]) -> list[Call]:
-        """The calls that the callers of a component wait for."""
+    def _onward(self, component_id: int, visited: frozenset[Call]) -> list[Call]:
+        """The calls that the callers of a component wait for. A callback leads to a component again, so links are visited once."""
         if self._components[component_id].kind in ASYNCHRONOUS:
             return []
-        return [call for call in self._calls if call.source == component_id and call.target not in visited | {component_id}]
+        return [call for call in self._calls if call.source == component_id and call not in visited]

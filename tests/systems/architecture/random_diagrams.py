@@ -118,9 +118,68 @@ class Generator:
                 "skew": self.between(0, 1.2), "patience_ms": patience_ms}
 
 
-def diagram(seed, exact=False):
+class PatternGenerator(Generator):
+    """Adds routes, cache-aside and callbacks. It is separate so that the seeds of the plain generator keep their diagrams."""
+
+    def __init__(self, seed, exact):
+        super().__init__(seed, exact)
+        self.callers = []  # the services above the component that is being drawn
+
+    def routes(self, name, rate, depth):
+        """In an exact diagram only one route of a path has a weight."""
+        weights = self.rng.sample([1, 0, 0], 3) if self.exact else [self.between(0.2, 3) for _ in range(self.rng.randint(2, 3))]
+        return [{"target": self.callee(name, rate * max(weight / sum(weights), 0.1), self.rng.randint(0, depth - 1), ["service"]),
+                 "weight": weight} for weight in weights]
+
+    def balancer(self, name, rate, depth):
+        by_path = {"target": self.callee(name, rate, 0, ["service"]), "path": "/path"}
+        return {"work": self.time(0.1, 1), "routes": [*self.routes(name, rate, depth), by_path]}
+
+    def queue(self, name, rate, depth):
+        return {"work": self.time(0.1, 1), "routes": self.routes(name, rate, depth), "at_once": self.rng.randint(2, 8),
+                "tries": self.rng.randint(1, 3)}
+
+    def call(self, source, rate, depth):
+        if self.rng.random() < 0.3:
+            name = self.callee(source, rate, 1, ["balancer", "queue"])
+            return {"do": "call", "part": name, "endpoint": self.maybe(0.3, "/path", "") if name.startswith("balancer") else ""}
+        return super().call(source, rate, depth)
+
+    def cache_aside(self, source, rate):
+        """A read, and sometimes a write, with a new look-aside cache and a new database or service."""
+        cache = f"aside{len(self.parts)}"
+        by_key = {"capacity": self.maybe(0.7, self.rng.randint(3, 30)), "ttl_s": self.maybe(0.7, self.between(0.02, 0.5))}
+        self.parts.append({"kind": "cache", "name": cache, "work": self.time(0.1, 1), "instances": self.rng.randint(1, 3),
+                           "forgets": self.maybe(0.8, True, False), "passed_over": self.maybe(0.7, True, False),
+                           **self.maybe(0.7, by_key, {"hit_share": self.share(0.2, 0.8)})})
+        self.link(source, cache, 0)
+        if self.rng.random() < 0.3:  # lookups time out
+            self.links[source, cache]["timeout_ms"] = self.between(1, 6)
+        target = self.callee(source, rate, 0, ["store", "store", "service"])
+        read = {"do": "call", "part": target, "cache": cache, "times": self.maybe(0.3, 2, 1), "needed": self.maybe(0.3, False, True),
+                "share": self.maybe(0.3, self.share(0.5, 0.9), 1.0)}
+        return [read, *[read | {"endpoint": "write", "share": self.share(0.1, 0.5)}] * target.startswith("store")]
+
+    def steps(self, name, rate, depth, work):
+        steps = super().steps(name, rate, depth, work)
+        if depth and self.rng.random() < 0.6:
+            steps += self.cache_aside(name, rate)
+        if self.callers and self.rng.random() < 0.3:
+            self.link(name, caller := self.rng.choice(self.callers), 0)
+            steps.append({"do": "call", "part": caller, "endpoint": "callback"})
+        return steps
+
+    def service(self, name, rate, depth):
+        self.callers.append(name)
+        options = super().service(name, rate, depth)
+        self.callers.pop()
+        options["endpoints"].append({"name": "callback", "steps": [{"do": "work", "time": self.time(0.2, 1)}]})
+        return options
+
+
+def diagram(seed, exact=False, patterns=False):
     """The options of an architecture with about 100 requests a second, from one or two groups of clients."""
-    generator = Generator(seed, exact)
+    generator = (PatternGenerator if patterns else Generator)(seed, exact)
     depth, groups = generator.rng.choice([1, 2, 2, 3]), generator.rng.choice([1, 2])
     front = generator.callee("users0", RATE_PER_S, depth)
     clients = [generator.clients(f"users{group}", RATE_PER_S / groups * generator.between(0.8, 1.2), front, depth)

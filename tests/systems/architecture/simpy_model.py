@@ -7,9 +7,9 @@ Each call has its own `request`: the key, the deadline, and whether the call is 
 check.
 """
 
+import itertools
 import random
 from collections import Counter, OrderedDict, defaultdict, deque
-from itertools import accumulate
 from math import inf
 from statistics import fmean
 from types import SimpleNamespace
@@ -21,6 +21,7 @@ from simulator.systems.architecture.diagram import Ask, Link
 
 MS, S = 10**6, 10**9
 QUEUE_CORES = 4
+HIT = "hit"
 
 
 class Pool:
@@ -59,7 +60,7 @@ class Model:
         self.turn, self.spent_tokens, self.count, self.latencies = Counter(), Counter(), Counter(), []
         for part in config.parts:
             if part.kind == "clients":
-                weights = list(accumulate(rank ** -part.skew for rank in range(1, part.things + 1)))
+                weights = list(itertools.accumulate(rank ** -part.skew for rank in range(1, part.things + 1)))
                 for _ in range(getattr(part.arrivals, "clients", 1)):
                     self.env.process(self.client(part, weights))
 
@@ -118,18 +119,25 @@ class Model:
             self.count["failed"] += 1
 
     def call(self, source, target, endpoint, request, tries=None):
-        """All attempts of a call, with their timeouts, back-off and retry budget."""
-        link, env = self.links[source, target], self.env
-        for attempt in range(1, (tries or link.tries) + 1):
+        """All attempts of a call, with their timeouts, back-off and retry budget. Without a target, each attempt draws a route."""
+        env, named = self.env, (target, endpoint)
+        for attempt in itertools.count(1):
             if request.over or env.now >= request.deadline:
                 return False
+            target, endpoint = named if named[0] else self.route(self.parts[source], named[1])
+            link = self.links[source, target]
             self.count["retries"] += attempt > 1
             limit = min(round(link.timeout_ms * MS) if link.timeout_ms else inf, request.deadline - env.now)
             ok = yield from self.within(limit, self.attempt(source, target, endpoint, request))
-            if not self.may_retry(source, target, ok) or attempt == (tries or link.tries):
+            if not self.may_retry(source, target, ok) or attempt >= (tries or link.tries):
                 return ok
             yield env.timeout(min(self.back_off(link, attempt), request.deadline - env.now))
-        return False
+
+    def route(self, part, endpoint):
+        routes = [route for route in part.routes if route.path == endpoint] or [route for route in part.routes if not route.path]
+        route = self.rng.choices(routes, [route.weight for route in routes])[0]
+        offered = [offer.name for offer in getattr(self.parts[route.target], "endpoints", [])]
+        return route.target, route.endpoint or (endpoint if endpoint in offered else "")
 
     def may_retry(self, source, target, ok):
         """Charge the outcome of an attempt to the link's budget, which is counted in thousandths as in gRPC."""
@@ -150,6 +158,8 @@ class Model:
         part, instances, delay = self.parts[target], self.instances[target], self.links[source, target].delay
         if part.kind == "store" and (endpoint == "write" or part.reads == "leader"):
             instance = instances[0]
+        elif part.kind == "cache" and not part.target:
+            instance = instances[request.key % len(instances)]
         else:
             instance = instances[self.turn[source, target] % len(instances)]
             self.turn[source, target] += 1
@@ -203,10 +213,24 @@ class Model:
 
     def repeated(self, instance, step, request):
         for _ in range(step.times):
-            ok = self.rng.random() >= step.share or (yield from self.call(instance.part.name, step.part, step.endpoint, request))
+            ok = self.rng.random() >= step.share or (yield from self.access(instance.part.name, step, request))
             if not ok and step.needed:
                 return False
         return True
+
+    def access(self, source, step, request):
+        """One call of a step, with cache-aside if it names a cache."""
+        cache, is_write = self.parts.get(step.cache), step.endpoint == "write"
+        if cache and not is_write:
+            response = yield from self.call(source, cache.name, "get", request)
+            if response == HIT or not (response or cache.passed_over or not step.needed):
+                return bool(response)
+        ok = yield from self.call(source, step.part, step.endpoint, request)
+        if cache and is_write and cache.forgets and (ok or not step.needed):
+            yield from self.call(source, cache.name, "delete", request)
+        elif cache and not is_write and ok:
+            yield from self.call(source, cache.name, "set", request)
+        return ok
 
     def together(self, instance, branches, request):
         running = [self.env.process(self.steps(instance, branch, request)) for branch in branches]
@@ -232,11 +256,19 @@ class Model:
         part, key = instance.part, request.key
         if not (yield from self.work(instance, part.work, request)):
             return False
+        if endpoint == "set":
+            self.keep(instance, key)
+            return True
+        if endpoint == "delete":
+            instance.entries.pop(key, None)
+            return True
         hit = self.look_up(instance, key) if part.hit_share is None else self.rng.random() < part.hit_share
         if not hit and key in instance.fetches:
             instance.fetches[key].append(turn := self.env.event())
             hit = yield turn
         self.count["hits" if hit else "misses"] += 1
+        if not part.target:
+            return HIT if hit else True
         return hit or (yield from self.fetch(instance, endpoint, request))
 
     def fetch(self, instance, endpoint, request):
@@ -244,16 +276,20 @@ class Model:
         waiters = instance.fetches.setdefault(key, []) if part.shared else []
         ok = yield from self.call(part.name, part.target, endpoint, request)
         if ok:
-            instance.entries[key] = self.env.now + (round(part.ttl_s * S) if part.ttl_s else inf)
-            instance.entries.move_to_end(key)
-            if len(instance.entries) > (part.capacity or inf):
-                instance.entries.popitem(last=False)
+            self.keep(instance, key)
         if waiters and not ok:
             waiters.pop(0).succeed(False)
         else:
             for waiter in instance.fetches.pop(key, []):
                 waiter.succeed(True)
         return ok
+
+    def keep(self, instance, key):
+        part = instance.part
+        instance.entries[key] = self.env.now + (round(part.ttl_s * S) if part.ttl_s else inf)
+        instance.entries.move_to_end(key)
+        if len(instance.entries) > (part.capacity or inf):
+            instance.entries.popitem(last=False)
 
     def look_up(self, instance, key):
         hit = instance.entries.get(key, 0) > self.env.now

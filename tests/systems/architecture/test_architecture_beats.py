@@ -62,6 +62,9 @@ CLAIMS = {
     ("hidden-outage", 2, 1): lambda at: at.now("mailer", "busy") == 1 and at.now("mails", "pending") > 500,
     ("retry-storm", 1, 1): lambda at: at.responses() == (0, 0) and at.summary["operations"]["fail"] > 0,
     ("retry-storm", 2, 1): lambda at: at.lately("checkout", "answered") > 70 and at.now("checkout", "waiting") > 1000,
+    ("pool-deadlock", 0, 1): lambda at: at.now("orders", "taken") < 8 and at.lately("pricing", "answered") > 30,
+    ("pool-deadlock", 1, 0.5): lambda at: at.now("orders", "taken") == 16 and at.lately("orders", "waiting") > 0,
+    ("pool-deadlock", 2, 1): lambda at: at.responses() == (0, 0) and at.summary["bottleneck_details"]["resource"] == "deadlock",
     ("hotel-search", 1, 1): lambda at: at.now("geo-0", "slower") == 6,
     ("social-post", 1, 1): lambda at: at.now("mentions-0", "slower") == 20,
     ("cold-starts", 0, 3): lambda at: at.lately("thumbnails", "answered") > 2 * at.now("thumbnails", "environments") > 0,
@@ -105,6 +108,7 @@ def metric(summary, key):
 
 COMPARISONS = {
     "retry-storm": lambda without, budget: not without["stable"] and budget["stable"],
+    "pool-deadlock": lambda small, large, apart: not small["stable"] and not large["stable"] and apart["served"],
     "out-or-up": lambda small, large, _least: 1.8 < small["latency_ms"]["p50"] / large["latency_ms"]["p50"] < 3.2,
     "functions-or-servers": lambda functions, servers: 2.5 < metric(servers, "cost_per_h") / metric(functions, "cost_per_h") < 3.5,
     "account-limit": lambda shared, reserved: 600 < metric(shared, "orders_refused") < 900 and metric(reserved, "orders_refused") == 0,

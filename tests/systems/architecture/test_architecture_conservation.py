@@ -22,7 +22,20 @@ def serverless():
                       {"kind": "queue", "name": "mails", "target": "mailer", "tries": 2}, service("mailer", at_rate(100), errors=0.3)]}
 
 
-DIAGRAMS = {"shop": shop, "fortress": fortress, "serverless": serverless}
+def routed():
+    """Routes to two services that use cache-aside and call back, and a queue with competing consumers."""
+    steps = [{"do": "call", "part": "store", "cache": "cache", "times": 2}, {"do": "call", "part": "blue", "endpoint": "back"},
+             {"do": "call", "part": "store", "endpoint": "write", "cache": "cache", "share": 0.2}, {"do": "call", "part": "jobs"}]
+    apps = [{"kind": "service", "name": name, "instances": 2, "threads": 4, "endpoints": [{"steps": steps}, {"name": "back"}]}
+            for name in ("blue", "green")]
+    return {"parts": [clients(40, patience_ms=500, things=50), {"kind": "balancer", "routes": [{"target": "blue"}, {"target": "green"}]},
+                      *apps, {"kind": "cache", "instances": 2}, {"kind": "store", "instances": 2, "reads": "any", "failover_s": 1},
+                      {"kind": "queue", "name": "jobs", "routes": [{"target": "fast"}, {"target": "flaky"}], "tries": 2},
+                      service("fast", at_rate(200)), service("flaky", at_rate(100), errors=0.5)],
+            "links": [{"source": "balancer", "target": name, "tries": 2, "timeout_ms": 200} for name in ("blue", "green")]}
+
+
+DIAGRAMS = {"routed": routed, "shop": shop, "fortress": fortress, "serverless": serverless}
 
 
 def finished(name, seed):

@@ -68,3 +68,40 @@ def test_the_exact_comparison_finds_a_planted_bug(bug):
 @pytest.mark.parametrize(("bug", "seed"), [(NoJitter, 4), (CorrelatedErrors, 13)])
 def test_the_statistical_comparison_finds_a_planted_bug(bug, seed):
     assert statistical_differences(diagram(seed), model=bug)
+
+
+# Routes, cache-aside and callbacks
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("first", range(1, 61, 15))
+def test_deterministic_diagram_with_patterns_matches_simpy_exactly(first):
+    assert {seed: found for seed in range(first, first + 15) if (found := exact_differences(diagram(seed, True, patterns=True)))} == {}
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("seed", range(1, 7))
+def test_random_diagram_with_patterns_matches_simpy_statistically(seed):
+    assert statistical_differences(diagram(seed, patterns=True), seconds=2) == {}
+
+
+class NeverFills(Model):
+    def keep(self, instance, key):
+        if instance.part.target:
+            super().keep(instance, key)
+
+
+class IgnoresPaths(Model):
+    def route(self, part, endpoint):
+        return super().route(part, "")
+
+
+class CallbacksNeedNoThread(Model):
+    def serve(self, instance, endpoint, request):
+        return (self.service if endpoint == "callback" else super().serve)(instance, endpoint, request)
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize("bug", [NeverFills, IgnoresPaths, CallbacksNeedNoThread])
+def test_the_exact_comparison_finds_a_planted_bug_in_a_pattern(bug):
+    assert any(exact_differences(diagram(seed, True, patterns=True), model=bug) for seed in range(1, 61))

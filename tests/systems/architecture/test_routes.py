@@ -97,3 +97,11 @@ def test_retry_draws_its_route_again(kind):
     summary = run.summary()
     failed = summary["queues"][0]["dead_letters"] if kind == "queue" else summary["operations"]["fail"]
     assert is_binomial(failed, failed + answered(run, "good"), 1 / 8)
+
+
+def test_parallel_step_gives_each_queue_a_copy():
+    fan_out = {"do": "together", "branches": [[{"do": "call", "part": f"{name} queue"}] for name in "ab"]}
+    parts = [clients(100), {"kind": "service", "name": "app", "endpoints": [{"steps": [fan_out]}]}, *map(service, "ab"),
+             *({"kind": "queue", "name": f"{name} queue", "target": name} for name in "ab")]
+    run = go(built({"parts": parts}), 3, (2, "rate", "", {"factor": 0}))
+    assert answered(run, "a") == answered(run, "b") == answered(run, "app") > 150

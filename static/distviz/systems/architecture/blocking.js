@@ -4,7 +4,7 @@ import { startRate } from "./component_readings.js";
 import { ratio, total } from "./figures.js";
 
 /** The values of the column `bottleneck_resource`. */
-export const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight", "slow", "errors", "network"];
+export const RESOURCES = ["cores", "threads", "connections", "concurrency", "deliveries", "rate_limit", "scaling", "paused", "unreachable", "down", "account", "memory", "streams", "single_flight", "slow", "errors", "network", "deadlock"];
 const POOLS = ["threads", "connections", "concurrency", "deliveries", "memory"];
 const THROTTLES = ["rate_limit", "scaling", "streams", "account"];
 export const FULL = 0.9;
