@@ -72,8 +72,8 @@ export class Diagram {
 
   #fitInto(left, top) {
     const bounds = boundsOf([...this.boxes.values(), ...this.bandBoxes()]);
-    const slim = this.height < 380 ? 0.5 : 1;
-    const area = { x: left + MARGIN.side, y: top + slim * MARGIN.top, width: this.width - left - 2 * MARGIN.side, height: this.height - top - slim * (MARGIN.top + MARGIN.bottom) };
+    const [above, below] = this.height < 380 ? [20, 8] : [MARGIN.top, MARGIN.bottom];
+    const area = { x: left + MARGIN.side, y: top + above, width: this.width - left - 2 * MARGIN.side, height: this.height - top - above - below };
     const zoom = Math.max(0.01, Math.min(1, area.width / (bounds.width || 1), area.height / (bounds.height || 1)));
     const spare = area.height - bounds.height * zoom;
     return { x: Math.round(area.x + (area.width - bounds.width * zoom) / 2 - bounds.x * zoom), y: Math.round(area.y + spare * 0.42 - bounds.y * zoom), zoom };

@@ -60,6 +60,7 @@ export function dotsAt(streams, seconds, unit) {
   for (const { route, mix, spacing, radius, end } of streams) {
     let serial = Math.floor(travelled / spacing);
     for (let distance = travelled - serial * spacing; distance < end; distance += spacing, serial -= 1) {
+      if (distance < radius || distance > end - radius / 2) continue; // it would hang over an end of the wire
       const draw = (((serial * GOLDEN) % 1) + 1) % 1;
       const dot = pointAt(route, distance);
       dot.radius = radius;

@@ -56,7 +56,9 @@ function formsOf(pen, arrow, { names, rate, troubles }, brief) {
   const narrow = (items, step = numbered) => [
     ...(step ? [{ spans: [], step: arrow }] : []),
     ...items.flatMap(([text, colour, bold]) => {
-      const parts = text.includes(" ") || text.length > 12 ? pen.wrap(text.replace(/ %/, "\u202f%"), NARROW + 10, { bold }) : [text];
+      const joined = text.replace(" %", "\u202f%");
+      const words = joined.split(" ");
+      const parts = words.length === 2 ? words : words.length > 2 || text.length > 12 ? pen.wrap(joined, NARROW + 10, { bold }) : [text];
       return parts.map((line, row) => ({ spans: [[line, colour, bold && row === 0]], most: NARROW }));
     }),
   ];

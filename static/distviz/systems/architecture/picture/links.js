@@ -10,7 +10,8 @@ export function linksOf(arrows, cards, readings, shown) {
   return arrows.map((arrow) => {
     const [source, target] = [cards.get(arrow.source), cards.get(arrow.target)];
     const key = keyOf(arrow.source, arrow.target);
-    const reading = (!source.idle && !target.idle && byEnds.get(key)) || {};
+    const found = (!source.idle && !target.idle && byEnds.get(key)) || {};
+    const reading = source.kind === "attacker" ? { attack_rate: (found.attack_rate ?? 0) + (found.rate ?? 0) } : found; // stolen tokens look legitimate
     const cut = Math.min(1, (cuts.get(key)?.size ?? 0) / Math.max(1, source.instances.length * target.instances.length));
     const open = reading.breaker === "open";
     const tone = source.kind === "attacker" ? "attack" : cut === 1 || open ? "bad" : reading.rate > 0 || reading.attack_rate > 0 ? errorTone(reading.errors) : "idle";

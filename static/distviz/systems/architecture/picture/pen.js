@@ -1,8 +1,10 @@
 // Drawing primitives of the architecture picture, for a canvas or the SVG export. Colours are keys of the theme, or CSS colours.
 
-import { fitText, roundRect, textWidth } from "../../../lib/canvas.js";
+import { fitText, roundRect } from "../../../lib/canvas.js";
 
 const paths = new Map();
+const widths = new Map();
+const MOST_WIDTHS = 10_000;
 const SHRINK = 0.85; // text gets this much smaller before it is cut
 
 export class Pen {
@@ -33,11 +35,19 @@ export class Pen {
   /** The width of spans [[text, colour, bold]]. */
   widthOf(spans, size = 12) {
     let width = 0;
-    for (const [text, , bold] of spans) {
-      this.#font(size, bold);
-      width += textWidth(this.context, text);
-    }
+    for (const [text, , bold] of spans) width += this.#width(text, size, bold);
     return width;
+  }
+
+  /** Setting a context's font is slow, so a known width is looked up without it. */
+  #width(text, size, bold) {
+    const key = `${size} ${Boolean(bold)} ${text}`;
+    if (!widths.has(key)) {
+      if (widths.size >= MOST_WIDTHS) widths.clear();
+      this.#font(size, bold);
+      widths.set(key, this.context.measureText(text).width);
+    }
+    return widths.get(key);
   }
 
   /** Writes spans [[text, colour, bold]] on the baseline `y`, at most `width` wide. Returns the width used. */
@@ -52,10 +62,11 @@ export class Pen {
     context.textBaseline = "alphabetic";
     for (const [text, colour, bold] of spans) {
       this.#font(fitted, bold);
-      const shown = fitText(context, text, used - done + 0.01).toWellFormed().replace("\uFFFD", ""); // a cut may split a surrogate pair
+      const whole = this.#width(text, fitted, bold);
+      const shown = whole <= used - done + 0.01 ? text : fitText(context, text, used - done).replace(/\p{Surrogate}/u, ""); // a cut may split a pair
       context.fillStyle = this.colour(colour);
       context.fillText(shown, left + done, y);
-      done += textWidth(context, shown);
+      done += whole;
       if (shown !== text) break;
     }
     return used;
