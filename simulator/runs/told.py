@@ -51,7 +51,16 @@ def told_summary(summary: dict | None) -> dict | None:
     objective = summary.get("objective")
     if objective:
         sentences["objective"] = {**objective, "sentence": Phrase(objective["template"], **objective["values"]).say(gettext)}
-    return {**summary, **sentences}
+    return _with_guess_note({**summary, **sentences}) if "guess_note" in summary else {**summary, **sentences}
+
+
+def _with_guess_note(summary: dict) -> dict:
+    """Append the translated note about guessed values to the translated verdicts that rest on them."""
+    note = told({"template": summary["guess_note_template"], "values": summary["guess_note_values"]})
+    joined = gettext("{verdict} {note}")
+    noted = {name: {**summary[name], "sentence": joined.format(verdict=summary[name]["sentence"], note=note)} if name == "objective"
+             else joined.format(verdict=summary[name], note=note) for name in summary["guess_note_on"]}
+    return {**summary, **noted, "guess_note": note}
 
 
 def told_reading(reading: dict | None) -> dict | None:

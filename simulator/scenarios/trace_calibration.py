@@ -87,7 +87,8 @@ class TraceCalibration(Part):
         verdict: Verdict = "poor" if error > ROUGH else "rough" if error > GOOD else "good"
         if verdict == "good" and sum(entry.requests for entry in self.entries if not entry.errors) > self.requests / 2:
             return "poor", Phrase(_UNCHECKED)
-        if verdict == "good" and sum(entry.requests for entry in self.entries if "p99" in entry.errors) < _MIN_CHECKED_SHARE * self.requests:
+        checked = sum(entry.requests for entry in self.entries if "p99" in entry.errors)
+        if verdict == "good" and checked < _MIN_CHECKED_SHARE * self.requests:
             verdict = "few"
         return verdict, Phrase(_SENTENCES[verdict], error=f"{100 * error:,.0f}", figure=figure, name=name, needed=REQUESTS_FOR_P99,
                                requests=f"{self.requests:,}")

@@ -1,7 +1,8 @@
 """Derives the steps of an endpoint from its visits."""
 
-from bisect import bisect_left
+from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Sequence
+from itertools import accumulate
 from typing import NamedTuple
 
 import numpy as np
@@ -35,6 +36,7 @@ class _Steps:
         self.visits = visits
         self.series = arranged(visits)
         self.occurrences_by_key: dict[EndpointKey, dict[int, _Occurrences]] = {key: {} for step in self.series for key in _keys(step)}
+        self.sequential_work: dict[int, tuple[list[int], list[int]]] = {}  # by visit: the end of each piece, and their running total
         self.min_pause_ns = _MIN_PAUSE_SHARE * sum(visit.end_ns - visit.start_ns for visit in visits) / len(visits)
         for number, visit in enumerate(visits):
             by_key: dict[EndpointKey, list[Activity]] = {}
@@ -89,7 +91,7 @@ class _Steps:
         for step in series:
             pauses = np.zeros(len(self.visits), np.int64)
             for number, start in self.starts(step).items():
-                pauses[number] = max(0, start - at[number])
+                pauses[number] = max(0, start - at[number] - self.sequential_work_ns(number, at[number], start))
             if pauses.mean() > self.min_pause_ns:
                 found.append(Wait(pauses))
             found.append(self.step(step))
@@ -97,6 +99,14 @@ class _Steps:
                 for number, occurrences in self.occurrences_by_key[key].items():
                     at[number] = max(at[number], occurrences.end_ns)
         return tuple(found)
+
+    def sequential_work_ns(self, number: int, start_ns: int, end_ns: int) -> int:
+        """The work of a visit within an interval that is a step of its own, and so must not count again as a branch's pause."""
+        if number not in self.sequential_work:
+            pieces = sorted(activity[:2] for activity in self.visits[number].work if activity.key not in self.occurrences_by_key)
+            self.sequential_work[number] = [end for _start, end in pieces], [0, *accumulate(end - start for start, end in pieces)]
+        ends, totals = self.sequential_work[number]
+        return max(0, totals[bisect_right(ends, end_ns)] - totals[bisect_right(ends, start_ns)])
 
     def work(self, key: EndpointKey) -> Work:
         """Work that runs in parallel with another activity."""

@@ -18,7 +18,6 @@ from simulator.importers.traces.steps import Call, Parallel, Step, Wait, calls_i
 from simulator.importers.traces.targets import Target, Targets
 from simulator.importers.traces.timing import covered_ns
 from simulator.importers.traces.visits import Activity
-from simulator.systems.architecture.empirical import MAX_COUNT
 
 MAX_VALUES = 30_000
 """The times and counts in a diagram. They take about half of the size that a scenario document may have."""
@@ -26,6 +25,7 @@ MAX_VALUES = 30_000
 UNLINKED_SAMPLES = 11
 """The samples of an endpoint whose callers do not select them."""
 
+_MAX_REPEATS = 1000
 _RARE = 0.002
 """The highest probability of a call that no sample makes."""
 
@@ -176,11 +176,11 @@ class Replay:
     def _lane(self, target: Target, samples: list[Sample], by_sample: list[Lane], wait: bool) -> list[Planned]:
         """The lane's calls, after a pause for its network time and for the time that it waited for other lanes."""
         callee_samples, delay_ns = self.samples[target], self.delays_ns[self._targets.of[samples[0].key].part, target.part]
-        first, pauses, counts = len(callee_samples), [], [min(len(lane.calls), MAX_COUNT) for lane in by_sample]
+        first, pauses, counts = len(callee_samples), [], [len(lane.calls) for lane in by_sample]
         self._count(len(samples) + sum(counts))
         for sample, lane in zip(samples, by_sample, strict=True):
             pauses.append(float(lane.end_ns))
-            for call in lane.calls[:MAX_COUNT]:
+            for call in lane.calls:
                 latency_ns = int(self._graph.endpoints[call.key].latency_ns[call.callee])
                 awaited_ns = min(latency_ns, call.end_ns - call.start_ns - max(0, call.network_ns))
                 scale = sample.scale * awaited_ns / latency_ns if wait and latency_ns else 1.0
@@ -200,7 +200,7 @@ class Replay:
         for sample in self.samples[target]:
             sample.per_s += per_s / len(self.samples[target])
         width = min(max(1, call.concurrency), 16)
-        count = min(MAX_COUNT, max(1, ceil(call.times / width - 0.01)))
+        count = min(_MAX_REPEATS, max(1, ceil(call.times / width - 0.01)))
         repeats = {"share": min(1.0, rounded(share * call.times / width / count)), "times": count}
         return [Branches([[self._step(target, wait) | repeats] for _lane in range(width)])]
 

@@ -9,6 +9,9 @@ from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.visits import Activity
 
 MAX_LANES = 64
+_MIDDLE = 0.489
+"""Just below 1/2, so that the samples which stand for p50 and p99 are the visits at exactly those ranks."""
+
 _OVERLAP_DIVISOR = 20
 """A call may start during the last 1/20 of its predecessor, because clocks are coarse."""
 
@@ -44,7 +47,7 @@ def representatives(endpoint: Endpoint, visits: Iterable[int], most: int) -> lis
     count = len(ordered)
     wanted = 251 if count > 151 else 151 if count >= 100 else count if count % 2 else count + 1 if count >= 20 else 4 * count + 1
     taken = min(most, wanted) if count else 0
-    return [ordered[ceil((rank + 0.5) / taken * count) - 1] for rank in range(taken)]
+    return [ordered[ceil((rank + _MIDDLE) / taken * count) - 1] for rank in range(taken)]
 
 
 def lanes(calls: Sequence[Activity]) -> list[Lane]:

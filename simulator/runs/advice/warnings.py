@@ -7,6 +7,7 @@ from django.utils.translation import gettext
 from simulator.engine.words import N_
 from simulator.importers import proxies
 from simulator.importers.proxies.changes import Changes
+from simulator.runs.advice.imported import calibration_warnings
 from simulator.runs.told import said
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.plan import cell_document, load_axis
@@ -32,7 +33,8 @@ def change_warnings(changes: Changes | None) -> list[Phrase]:
 
 def scenario_notes(document: ScenarioDocument) -> dict[str, object]:
     """{"warnings", "proxy": the directive report or null}, translated."""
-    return {"warnings": [said(warning) for warning in scenario_warnings(document)], "proxy": proxies.report_of(document, said)}
+    imported = calibration_warnings(document.document()) if document.calibration else []
+    return {"warnings": [*imported, *map(said, scenario_warnings(document))], "proxy": proxies.report_of(document, said)}
 
 
 def grid_warnings(document: ScenarioDocument, plan: Plan) -> list[Phrase]:

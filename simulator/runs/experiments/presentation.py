@@ -20,6 +20,7 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
 from simulator.runs.deduplication.single_flight import SingleFlight
+from simulator.runs.advice.imported import calibration_of, calibration_warnings, guess_warnings
 from simulator.runs.told import in_language, said, told, told_reading, with_log_warnings
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
@@ -68,7 +69,8 @@ def _compiled(row: Experiment) -> float | None:
 def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
     """An Experiment whole; of its Cells those that changed after the stamp `since`."""
     if is_question(row):  # question_results.py has its answer
-        return experiment_entry(row, who) | {"cells": [], "answer": None, "assumptions": [], "recording": None, "warnings": [], "changes": []}
+        return experiment_entry(row, who) | {"cells": [], "answer": None, "assumptions": [], "recording": None, "changes": [],
+                                             "calibration": calibration_of(row.document), "warnings": calibration_warnings(row.document)}
     document = parse(row.document)
     kind = kind_of(document)
     cells = row.cells.filter(stamp__gt=since).order_by("number").defer("records", "tail")
@@ -78,7 +80,8 @@ def experiment_json(row: Experiment, who: Who, since: int = -1) -> dict:
         "remaining_s": _remaining(row), **kind.experiment_fields(row, document),
         "cells": [_cell(cell, row, document, kind) for cell in cells], "answer": answer,
         "assumptions": [sentence.say(gettext) for sentence in kind.assumptions(row, document)],
-        "recording": reading, "warnings": with_log_warnings(reading, [said(warning) for warning in warnings]),
+        "recording": reading, "calibration": calibration_of(row.document),
+        "warnings": with_log_warnings(reading, [*calibration_warnings(row.document), *guess_warnings(document), *map(said, warnings)]),
         "changes": experiment_changes(row, document, answer),
     }, row, who)
 

@@ -9,6 +9,7 @@ from simulator.runs.advice.warnings import change_warnings, scenario_warnings
 from simulator.runs.management.simulation_inputs import LOAD_BALANCER, Inputs
 from simulator.scenarios import validation
 from simulator.scenarios.recordings.prediction import Prediction, predict
+from simulator.scenarios.trace_calibration import calibration_report
 from simulator.systems.load_balancer.config import Config
 
 REFUSED_SHOWN = 3
@@ -34,11 +35,12 @@ class Advice:
     sections: list[str]
     setup: str | None = None
     hint: str | None = None
+    traces: dict[str, object] | None = None
 
     def document(self, always_warnings: bool) -> dict[str, object]:
         """The keys that --json adds to the summary."""
         parts = {"warnings": self.warnings, "prediction": self.prediction, "validation": self.validation,
-                 "proxy_config": self.proxy_config, "changes": self.changes}
+                 "proxy_config": self.proxy_config, "changes": self.changes, "calibration": self.traces}
         return {name: part for name, part in parts.items() if part or (name == "warnings" and always_warnings)}
 
     def beside_verdicts(self) -> Iterator[str]:
@@ -50,6 +52,8 @@ class Advice:
             yield f"hint: {self.hint}"
         if self.calibration:
             yield f"calibration: {self.calibration}"
+        if self.traces:
+            yield from _calibration_lines(self.traces)
         if self.prediction:
             yield from _prediction_lines(self.prediction)
         if self.validation:
@@ -65,7 +69,11 @@ def advice_for(inputs: Inputs) -> Advice:
         warnings += [UNUSED_LOG.format(key=inputs.log.key), *_log_warnings(inputs.log)]
     calibration = next((str(log.calibration.document(str)["sentence"]) for log in replayed if log.calibration), None)
     if document.system != LOAD_BALANCER:
-        return Advice(warnings, calibration, None, None, None, None, [])
+        traces = calibration_report(document.document(), str) if document.calibration else None
+        if traces:
+            calibration = str(traces["sentence"])
+            warnings += [calibration] * (not traces["trusted"])
+        return Advice(warnings, calibration, None, None, None, None, [], traces=traces)
     prediction = predict(document, inputs.recordings, seed=inputs.seed) if replayed and not inputs.journal else None
     report, changes = proxies.report_of(document, str), proxies.lines_to_change(document, document.config, inputs.setup)
     sections = [_report_section(report)] if report else []
@@ -125,6 +133,23 @@ def _report_section(report: proxies.Report[str]) -> str:
 def _validation(product: str) -> dict[str, object]:
     measured = validation.measured_error(product)
     return measured.document() if measured else {"key": product, "sentence": NOT_VALIDATED}
+
+
+def _calibration_lines(calibration: dict[str, object]) -> Iterator[str]:
+    yield f"calibration.verdict: {calibration['verdict']}"
+    if calibration["changed"]:
+        yield "calibration.note: The diagram has been changed. These figures describe it as it was imported."
+    entries = calibration["entries"]
+    for entry in entries if isinstance(entries, list) else ():
+        figures = (_compared(figure, entry["measured"][f"{figure}_ms"], entry["simulated"][f"{figure}_ms"]) for figure in ("p50", "p99"))
+        name = "".join(filter(str.isprintable, entry["name"]))
+        yield f"calibration.endpoint: {name} (traces: {entry['requests']}): {'; '.join(figures)}"
+
+
+def _compared(figure: str, measured: float | None, simulated: float | None) -> str:
+    if measured is None:
+        return f"{figure} not measurable"
+    return f"{figure} measured {_number(measured)} ms, " + ("not simulated" if simulated is None else f"simulated {_number(simulated)} ms")
 
 
 def _prediction_lines(prediction: dict[str, object]) -> Iterator[str]:

@@ -13,6 +13,7 @@ from simulator.runs.models import Run, Segment
 from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.runs.await_compiler import compiled_share
 from simulator.runs.systems import chosen_of, nodes_of
+from simulator.runs.advice.imported import calibration_of, calibration_warnings
 from simulator.runs.told import in_language, told, told_each, told_summary
 from simulator.runs.scheduling.workers import unattended
 
@@ -34,7 +35,7 @@ def run_json(run: Run, who: Who) -> dict:
         "segments": run.segment_count, "progress_ns": run.progress_ns,
         "parent": run.parent_id and str(run.parent_id), "branch_at_ns": run.branch_at_ns,
         "journal": run.journal, "actions": run.document["actions"], "config": run.document["config"],
-        "positions": run.document.get("positions"),
+        "positions": run.document.get("positions"), "calibration": calibration_of(run.document),
         "nodes": nodes_of(run.document), "chosen": told_each(chosen_of(run.document)),
         "comparison": run.comparison_id and str(run.comparison_id), "lane": run.lane, "lane_title": run.lane_title,
         "digest": run.digest or None, "summary": summary(run), "error": told(run.error) or None,
@@ -78,6 +79,8 @@ def _rows(run: Run, before: dict | None, after: dict | None) -> list[dict]:
 def summary(run: Run) -> dict | None:
     """The Run's numbers, its sentence in the language in force; None until it has some."""
     found = told_summary(run.summary)
+    if found and (calibration := calibration_of(run.document)):
+        found = found | {"calibration": calibration, "warnings": [*found.get("warnings", ()), *calibration_warnings(run.document)]}
     return found and {name: value for name, value in found.items() if name != CHANGE}
 
 

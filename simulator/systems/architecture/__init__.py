@@ -6,15 +6,16 @@ Sources: gRPC, proposals A6 (retries) and A9 (deadlines); H. Garcia-Molina, K. S
 volume 1, 1975.
 
     registration     facts.py, actions.py, presets.py, messages.py, story.py, measures.py
-    options          config.py, drawing.py, steps.py, empirical.py, policies.py, threats.py, validation.py
+    options          config.py, diagram.py, steps.py, route_options.py, empirical.py, policies.py, threats.py
+    validation       validation.py, names.py, wiring.py
     size estimate    costs.py, call_graph.py, flow.py
-    translation      program.py, with gateways.py, outbox.py, sample_tables.py and attacks.py: from a diagram to kernel operations
+    translation      program.py, with forwarding.py, caching.py, gateways.py, outbox.py, sample_tables.py and attacks.py
     initial state    state.py, with breakers.py, functions.py, recorded.py and zones.py
     execution        simulation.py, run.py, world.py, replicate.py, and kernel/, whose docstring explains the model
     control loops    replicas.py, pods.py, autoscaling.py: autoscaling and rolling deploys
     traces           segment_writer.py, recent.py, invariants.py
-    verdicts         verdicts.py, evidence.py, backlog.py, queues.py
-    bottleneck       diagnosis.py, usage.py, bottleneck.py, bottleneck_text.py, failures.py, failure_origins.py, link_use.py
+    verdicts         verdicts.py, guess_note.py, evidence.py, backlog.py, queues.py
+    bottleneck       diagnosis.py, usage.py, bottleneck.py, bottleneck_text.py, failures.py, failure_origins.py, link_use.py, deadlock.py
     results          summary.py, span.py, result_types.py
 
 Options, JSON keys and stored traces keep their released names: a *part* is a component, a *store* a database, a *deed* a side effect,

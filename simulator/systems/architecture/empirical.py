@@ -12,7 +12,7 @@ from simulator.engine.words import N_
 from simulator.parts.load.options import BoundedPareto, DeterministicService, Erlang, Exponential, Hyperexponential, RecordedService
 from simulator.parts.options import Option, quantity
 
-MAX_TEXT_LENGTH, MAX_COUNT, MAX_SAMPLE = 200_000, 1000, 1_000_000
+MAX_TEXT_LENGTH, MAX_COUNT, MAX_SAMPLE = 200_000, 100_000, 1_000_000
 MAX_REQUEST_SAMPLES = 1000
 _LONGEST_MS = 86_400_000
 
@@ -34,7 +34,7 @@ def _check_times(text: str) -> str:
 
 def _check_counts(text: str) -> str:
     if not all(0 <= count <= MAX_COUNT and count.is_integer() for count in numbers(text)):
-        raise ValueError(N_("Calls per sample must be whole numbers from 0 to 1,000, separated by spaces."))
+        raise ValueError(N_("Calls per sample must be whole numbers from 0 to 100,000, separated by spaces."))
     return text.strip()
 
 

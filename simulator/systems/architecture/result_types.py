@@ -134,6 +134,10 @@ class Verdicts(BottleneckReport, FailureReport, UnusedLinkReport):
     service_values: dict[str, str]
     overdue: int  # open requests that count as unanswered
     objective: dict[str, object] | None  # judges.objective.report
+    guess_note: NotRequired[str]  # the guessed values that the verdicts in `guess_note_on` rest on; it ends each of their sentences
+    guess_note_template: NotRequired[str]
+    guess_note_values: NotRequired[dict[str, object]]
+    guess_note_on: NotRequired[list[str]]
 
 
 class ViolationReport(TypedDict):

@@ -11,7 +11,7 @@ import numpy as np
 from simulator.engine.chance import key
 from simulator.engine.clock import MS
 from simulator.parts.jit.tables import Ints, Table
-from simulator.systems.architecture.diagram import Drawn
+from simulator.systems.architecture.diagram import Ask, Drawn
 from simulator.systems.architecture.empirical import Empirical, numbers
 from simulator.systems.architecture.kernel.enums import Opcode, ThreadUse
 from simulator.systems.architecture.kernel.records import Op, RequestType
@@ -46,9 +46,9 @@ def _add(program: Program, op: Op, values: Iterable[float], count: int) -> None:
 def decks(program: Program, request_types: Table[RequestType]) -> Ints:
     """The samples of all request types, one range after another. Enters each range in `request_types`."""
     found: list[int] = []
-    asks = [(client.name, ask) for client in program.config.clients for ask in client.asks or [None]]
+    asks = [(client.name, ask) for client in program.config.clients for ask in client.asks or [Ask()]]
     for number, (client, ask) in enumerate(asks):
-        if ask and ask.samples:
+        if ask.samples:
             request_types["deck"][number], request_types["deck_size"][number] = len(found), ask.samples
             request_types["deck_key"][number] = key(program.seed, f"samples/{client}/{number}")
             found += range(ask.first_sample, ask.first_sample + ask.samples)

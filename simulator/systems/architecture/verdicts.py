@@ -20,6 +20,7 @@ from simulator.systems.architecture import queues
 from simulator.systems.architecture.backlog import Backlog, Unfinished, open_requests, unfinished
 from simulator.systems.architecture.diagnosis import bottleneck, bottleneck_report, describe, last_quarter
 from simulator.systems.architecture.failure_origins import failure_origins
+from simulator.systems.architecture.guess_note import with_guess_note
 from simulator.systems.architecture.kernel.enums import Outcome, Phase
 from simulator.systems.architecture.kernel.layout import State, nodes_of
 from simulator.systems.architecture.link_use import unused_link
@@ -200,8 +201,8 @@ def verdicts(run: Run) -> Verdicts:
         met = objectives.unless(met, service.stuck(hanging_users(run, work), allowed))
         objective = objectives.report(run.objective, met, account, run.evidence.accounts)
     limit = bottleneck(run, work.backlog, assessment.growing)
-    return {
+    return with_guess_note({
         "stable": steady.stable, "stability": steady.sentence, "stability_template": steady.template, "stability_values": steady.params,
         "served": served.served, "service": served.sentence, "service_template": served.template, "service_values": served.params,
         "overdue": missed - requests.failed, "objective": objective,
-        **bottleneck_report(run, limit), **failure_origins(run, limit, served.served), **unused_link(run.program)}
+        **bottleneck_report(run, limit), **failure_origins(run, limit, served.served), **unused_link(run.program)}, run.config.parts, limit)

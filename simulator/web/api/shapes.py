@@ -230,6 +230,7 @@ class RunShape(s.Serializer):
     actions = JournalAction(many=True)
     config = Free()
     positions = Free(allow_null=True, help_text=N_("The position [x, y] of each component on the canvas, by name."))
+    calibration = Free(allow_null=True, help_text=N_("Measured and simulated latencies, if the diagram was imported from traces."))
     nodes = NodeShape(many=True, allow_null=True, help_text=N_("The initial nodes, if the Config specifies them."))
     comparison = s.UUIDField(allow_null=True)
     lane = s.IntegerField()

@@ -16,6 +16,7 @@ from simulator.runs.models import Experiment
 from simulator.web import shown
 from simulator.web.experiments import report_advice
 from simulator.web.experiments.page_data import amount, servers_title, shown_in, unit_of
+from simulator.web.experiments.report_calibration import trace_calibration
 from simulator.web.experiments.report_plots import COLOURS, plot
 from simulator.web.experiments.report_traffic import traffic
 from simulator.web.slo_text import format_slo
@@ -54,6 +55,7 @@ def html(row: Experiment, who) -> str:
         traffic(facts["recording"], facts["warnings"]), _sizes(facts), _plots(facts), _tails(row, facts), _cells(facts), _pairs(facts),
         _loads(facts)]
     parts = [_head(facts), report_advice.warnings(facts["warnings"]), _setting(facts), *results, report_advice.changes(facts["changes"]),
+             trace_calibration(facts["calibration"], facts["warnings"]),
              _list(_("Assumptions"), facts["assumptions"]), _list(_("Modelled"), system["modelled"]),
              _list(_("Not modelled"), system["left_out"]), _again(row, who)]
     body = format_html_join("\n", "{}", ((part,) for part in parts))

@@ -377,3 +377,4 @@ class ExperimentShape(EntryShape, AdviceFields):
     cells = either("AnyCell", CellShape, MetricCell, many=True)
     answer = AnswerShape(allow_null=True)
     assumptions = s.ListField(child=s.CharField())
+    calibration = shapes.Free(allow_null=True, help_text=N_("Measured and simulated latencies, if the diagram was imported from traces."))

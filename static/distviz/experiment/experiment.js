@@ -15,7 +15,10 @@ import { Sizes } from "./sizing_results.js";
 import { Tables } from "./table.js";
 import { Tails } from "./latency_tails.js";
 import { Guard } from "../controls/error_boundary.js";
+import { LazyModule } from "../controls/lazy.js";
 import { ReadingNote } from "../recordings/reading_note.js";
+
+const Calibration = new LazyModule(() => import("../systems/architecture/calibration.js")).component("Calibration");
 
 const POLL_MS = 1000;
 const PATIENCE_MS = 8000;
@@ -44,6 +47,7 @@ function Result({ state, urls }) {
     ${numbers && !model.studied && view(Tails, t("Tail latency"))}
     ${experiment.changes?.length > 0 && html`<${Changes} choices=${experiment.changes} />`}
     <${ReadingNote} reading=${experiment.recording} />
+    ${experiment.calibration && html`<${Calibration} calibration=${experiment.calibration} />`}
     <${Assumptions} sentences=${experiment.assumptions} />
     <${Files} experiment=${experiment} url=${url} />
   </div>`;

@@ -12,6 +12,9 @@ export class ImportState {
   /** {file, scenario: the key of the scenario that supplies the traffic or "", upstreams, upstream, report, current} */
   config = signal(null);
 
+  /** What traces do not record, as typed. */
+  facts = signal({ cores: "", sampling_rate: "" });
+
   constructor(urls) {
     this.urls = urls;
   }
@@ -26,7 +29,7 @@ export class ImportState {
       throw error;
     }
     if (found.format === PROXY_CONFIG) await this.readConfig({ file, scenario: this.config.peek()?.scenario ?? "" }, tools);
-    else if (found.send_to) return (await upload(found.send_to, formData({ file }), tools)).url;
+    else if (found.send_to) return (await upload(found.send_to, formData({ ...this.facts.peek(), file }), tools)).url;
     else {
       this.log.value = { file, look: found, settings: {} };
       if (this.config.peek()?.scenario) await this.readConfig({ ...this.config.peek(), scenario: "" }, tools);

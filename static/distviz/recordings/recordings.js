@@ -9,6 +9,7 @@ import { useDrop } from "../controls/file_drop.js";
 import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
 import { ImportState } from "./import_state.js";
+import { TraceFields } from "./trace_fields.js";
 
 const LogPanel = new LazyModule(() => import("./log_panel.js")).component("LogPanel");
 const ProxyPanel = new LazyModule(() => import("./proxy_panel.js")).component("ProxyPanel");
@@ -55,6 +56,7 @@ function Import({ data }) {
       next=${log && config ? t("Choose another file") : log ? t("Add a proxy configuration") : t("Add a log")} />
     ${wrong && !atField && html`<p class="note error" role="alert">${wrong.message}</p>`}
     <${Busy} task=${task} />
+    ${data.who.may_create && !files.length && html`<${TraceFields} facts=${state.facts} wrong=${wrong} />`}
     ${config && html`<${Guard} key="config" View=${ProxyPanel} title=${t("Proxy configuration")} given=${{
       config: { ...config, report: config.report && (log?.look?.proxy ?? config.report) }, busy, scenarios: data.scenarios,
       change: (part) => reading(config.file, (tools) => state.readConfig({ ...config, ...part }, tools)),

@@ -113,21 +113,29 @@ def test_uninstrumented_peer_becomes_database_cache_or_queue():
     document = scenario_of_traces(call_graph(read(json.dumps(text)).spans), "shop")
     found = parts(document)
     assert {name: part["kind"] for name, part in found.items()} == {
-        "clients": "clients", "shop_api": "service", "mail": "service", "postgresql": "store", "redis": "cache", "kafka": "queue"}
+        "clients": "clients", "Shop-API": "service", "mail": "service", "postgresql": "store", "redis": "cache", "kafka": "queue"}
     assert found["redis"]["target"] == "postgresql" and (found["kafka"]["target"], found["kafka"]["endpoint"]) == ("mail", "receive")
-    calls = [(step["part"], step["endpoint"]) for step in found["shop_api"]["endpoints"][0]["steps"] if step["do"] == "call"]
+    calls = [(step["part"], step["endpoint"]) for step in found["Shop-API"]["endpoints"][0]["steps"] if step["do"] == "call"]
     assert calls == [("redis", "read"), ("postgresql", "read"), ("postgresql", "write"), ("kafka", "put")]
     assert {part["name"]: part["answered"] > 0 for part in numbers(document)["parts"]} == dict.fromkeys(found, True)
 
 
-def test_reentrant_service_is_duplicated_but_self_call_is_not():
+def test_a_service_that_is_called_back_is_one_component():
     again = Piece("shop", "price", 300, 400, "server")
     found = graph(Piece("shop", "GET /", 0, 1000, "server", children=[
         Piece("cart", "list", 100, 900, "server", children=[again, Piece("cart", "list", 500, 800, "server")])]))
     document = scenario_of_traces(found, "shop")
-    assert set(parts(document)) == {"clients", "shop", "cart", "shop_2"}
-    assert "shop_2" in document["text"]["en"] and "shop_2" in document["text"]["zh-hans"]
-    assert numbers(document)["operations"]["fail"] == 0
+    assert set(parts(document)) == {"clients", "shop", "cart"}
+    summary = numbers(document)
+    assert summary["operations"]["fail"] == 0 and summary["latency_ms"]["max"] == pytest.approx(1)
+
+
+@pytest.mark.proof
+def test_a_recursive_call_becomes_a_delay_that_is_explained():
+    document = scenario_of_traces(graph(Piece("shop", "GET /", 0, 1000, "server", children=[
+        Piece("cart", "list", 100, 900, "server", children=[Piece("shop", "GET /", 300, 700, "server")])])), "shop")
+    assert all("shop GET /" in text for text in document["text"].values())
+    assert numbers(document)["latency_ms"]["max"] == pytest.approx(1)
 
 
 def test_many_endpoints_and_calls_fit_in_a_diagram():
@@ -136,7 +144,8 @@ def test_many_endpoints_and_calls_fit_in_a_diagram():
     document = scenario_of_traces(graph(Piece("shop", "GET /", 0, 1000, "server", children=calls + wide)), "shop")
     summary = numbers(document, 2)
     answered = {part["name"]: part["answered"] for part in summary["parts"]}
-    assert answered["stock"] + answered["stock_2"] == pytest.approx(90 * summary["operations"]["ok"], rel=0.02)
+    assert set(answered) == {"clients", "shop", "stock", "mail"}
+    assert answered["stock"] == pytest.approx(90 * summary["operations"]["ok"], rel=0.02)
 
 
 @pytest.mark.proof
@@ -154,10 +163,9 @@ def test_too_many_components_are_rejected_with_a_message():
 
 @pytest.mark.parametrize(("times", "wanted"), [
     ([5, 5, 5], {"law": "deterministic", "mean_ms": 5}), ([1e-6], None), ([], None),
-    ([1, 3], {"law": "erlang", "mean_ms": 2, "stages": 4}), ([0, 2], {"law": "exponential", "mean_ms": 1}),
-    ([0, 0, 0, 4], {"law": "hyperexponential", "mean_ms": 1, "scv": 3})])
-def test_fitted_distribution_matches_mean_and_variance(times, wanted):
-    assert distribution((np.array(times) * 1e6).astype(np.int64)) == wanted
+    ([0, 4, 0.5], {"law": "empirical", "mean_ms": 1.5, "samples": "0 4 0.5"})])
+def test_a_distribution_keeps_its_samples_in_order(times, wanted):
+    assert distribution([time * 1e6 for time in times]) == wanted
 
 
 def test_sizing_targets_half_utilisation():

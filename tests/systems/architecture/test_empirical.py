@@ -68,7 +68,7 @@ def test_an_asynchronous_call_is_made_but_neither_delays_nor_fails_its_caller():
 
 @pytest.mark.parametrize("step", [
     *({"do": "work", "time": {"law": "empirical", "samples": text}} for text in ("", "0 0", "1 -1 5", "nan", "inf", "1,2")),
-    *({"do": "call", "part": "stock", "counts": text} for text in ("1.5", "-1", "1001", "x", "nan"))])
+    *({"do": "call", "part": "stock", "counts": text} for text in ("1.5", "-1", "100001", "x", "nan"))])
 def test_invalid_samples_are_refused(step):
     with pytest.raises(Mistake, match="separated by spaces"):
         parse(document(service("shop", step), service("stock")))

@@ -15,7 +15,7 @@ if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help
     from simulator.scenarios.document import ScenarioDocument
     from simulator.importers.logs import Recording
 
-VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link")
+VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link", "guess_note")
 """What the judges say of a load comes first, a sentence each."""
 
 ANSWERS = {

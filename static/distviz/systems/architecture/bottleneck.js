@@ -69,8 +69,16 @@ export function bottleneckFindings({ frame: { t_ns, nodes }, store }, readings, 
   const throttled = failing ? [...readings.components].filter(([name, reading]) => isThrottled(reading) && !(named && name === saturated.component.name)) : [];
   return {
     backlog: long ? backlog(store, t_ns, queue.at, readings, saturated, depth) : null,
-    limits: [attacked && attack(...attacked), named, throttled.length > 0 && t("{component} is throttling calls", { component: throttled[0][0] })].filter(Boolean).map((fact) => cause(fact)),
+    limits: [attacked && attack(...attacked), named && withGuesses(named, saturated, store.config.parts), throttled.length > 0 && t("{component} is throttling calls", { component: throttled[0][0] })].filter(Boolean).map((fact) => cause(fact)),
   };
+}
+
+/** The clause about a bottleneck, which says so if its capacity or the load is a guess of an import. */
+function withGuesses(fact, { component: { name }, resource }, parts) {
+  const isGuessed = (part) => part.guessed?.length > 0;
+  if (resource === "errors") return fact;
+  if (parts.some((part) => part.name === name && isGuessed(part))) return t("{fact} (based on guessed values for {component})", { fact, component: name });
+  return parts.some((part) => part.kind === "clients" && isGuessed(part)) ? t("{fact} (at a guessed load)", { fact }) : fact;
 }
 
 const isThrottled = ({ kind, rate, rejected }) => kind === "function" && rejected > 0 && rejected >= THROTTLED * rate;

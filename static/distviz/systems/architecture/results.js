@@ -7,10 +7,12 @@ import { time } from "../../results/figures.js";
 import { Objective } from "../../results/objective.js";
 import { Outcome as ActorOutcome } from "../../results/outcome_actors.js";
 import { Service } from "../../results/service.js";
+import { Calibration } from "./calibration.js";
 
 export function Outcome({ lane }) {
   const { run } = lane;
   return html`<${ServedLoad} run=${run} summary=${run.summary} />
+    <${Calibration} calibration=${run.calibration} />
     <${ActorOutcome} lane=${lane} failureReasons=${failureReasons(run.summary)}><${BreakdownTables} summary=${run.summary} /><//>`;
 }
 
