@@ -8,10 +8,12 @@ import pytest
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
+from simulator.runs.experiments.creation import create_question
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
 from simulator.runs.owners.ownership import owned_models
 from simulator.runs.runs import worker
 from simulator.scenarios.challenges.library import challenges
+from tests.scenarios.questions import single
 from tests.web.conftest import DOCUMENT, who_of
 from tests.web.every_route import addresses, read
 from tests.web.test_experiments import finish
@@ -49,6 +51,17 @@ def things(owner) -> list:
         service.create_experiment(document, who, {"axes": [classes], "seeds": 3, "warm_up_s": 0}, source),
         service.create_experiment(document, who, sizing | {"warm_up_s": 0}, source),
         service.create_hunt(protocol.document, who, 2, scenario=protocol)]
+
+
+def shared_question(owner) -> str:
+    """The id of an answered, public question about a diagram that replays the private recording."""
+    replay = owner.replay.document
+    diagram = single(1, title=replay["title"], duration_s=5)
+    diagram["config"]["parts"][0]["arrivals"] = replay["config"]["arrivals"]
+    question = create_question(diagram, owner.who, "slower", "api")
+    finish(question.pk)
+    service.set_visibility(question, "public", owner.who, confirmed=True)
+    return str(question.pk)
 
 
 def key_of(thing) -> str:
@@ -94,6 +107,7 @@ def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
             finish(thing.pk)
         service.set_visibility(thing, "public", owner.who, confirmed=True)
         objects[COLLECTIONS[type(thing)]].append(key_of(thing))
+    objects["questions"] = [shared_question(owner)]
     assert {*Run.objects.values_list("state", flat=True), *Experiment.objects.values_list("state", flat=True)} == {"done"}
     stranger = client_of()
     answers = {address: read(stranger, address) for address in addresses(objects)}

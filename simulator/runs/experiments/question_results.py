@@ -144,7 +144,8 @@ def run_changed(row: Experiment, who: Who) -> Run:
     """A run of the user's own scenario with the recommended change or the mitigation."""
     config: Mapping[str, JsonValue]
     if setup := setup_of(row):
-        config = mitigations.mitigated(cast(Config, parse(row.document).options), setup["mitigation"], setup["limits"]).model_dump(mode="json")
+        drawn = cast(Config, parse(row.document).options)
+        config = mitigations.mitigated(drawn, setup["mitigation"], setup["limits"]).model_dump(mode="json")
     elif change := _main_answer(row)["change"]:
         config = change["config"]
     else:

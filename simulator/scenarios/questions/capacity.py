@@ -80,7 +80,8 @@ def capacity(lab: Lab, trial: Trial, _name: str) -> Answer:
         sentence = N_("The system can take about {load}, {factor}× the current load. {name} saturates first.")
     amount = load_text(most, unit)
     cases = [now.case(NOW), *([found.passed.case(amount)] if found.passed is not now else [])]
-    return Answer(sentence=Phrase(sentence, load=amount, factor=number(most / load, 3 if 1 < most / load < 1.1 else 2), name=found.first_to_saturate),
+    factor = number(most / load, 3 if 1 < most / load < 1.1 else 2)
+    return Answer(sentence=Phrase(sentence, load=amount, factor=factor, name=found.first_to_saturate),
                   tone="bad" if found.factor < 1 else "warning" if found.factor < 1.25 else "good",
                   result=Result(text=amount if found.failed else Phrase(N_("at least {load}"), load=amount), kind="load", value=most),
                   cases=cases, notes=[], assumptions=assumptions(lab, now), change=None)

@@ -8,7 +8,7 @@ from pydantic import JsonValue
 from simulator.engine.action import Action
 from simulator.parts.load.options import Arrivals
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import Drawn
+from simulator.systems.architecture.diagram import MAX_INSTANCES, Drawn, instance_count
 
 MAX_RATE, MAX_CLOSED_USERS = 10_000_000, 100_000
 TIMES = ("mean_ms", "minimum_ms", "maximum_ms")
@@ -35,6 +35,12 @@ def fewest_instances(name: str, actions: Iterable[Action]) -> int:
     return 1 + max((int(node.rpartition("-")[2]) for node in ids if node.rpartition("-")[0] == name), default=0)
 
 
+def most_instances(config: Config, name: str) -> int:
+    """The highest number of instances of a component that the diagram has room for. A rolling deploy needs room for twice as many."""
+    room = MAX_INSTANCES - sum(instance_count(part) for part in config.parts if part.name != name)
+    return room // 2 if getattr(component(config, name), "rollout", None) else room
+
+
 def with_load(config: Config, factor: float, hostile: bool = False) -> Config:
     """`config` with `factor` times the load from its legitimate clients, or from its hostile ones."""
     for clients in config.clients:
@@ -55,21 +61,22 @@ def scaled(arrivals: Arrivals, factor: float) -> Arrivals:
     if arrivals.law == "curve":
         return arrivals.model_copy(update={"points": [type(point)((point[0], point[1] and rate(point[1]))) for point in arrivals.points]})
     if arrivals.law == "bursty":
-        return arrivals.model_copy(update={"low_rate_per_s": rate(arrivals.low_rate_per_s), "high_rate_per_s": rate(arrivals.high_rate_per_s)})
+        return arrivals.model_copy(update={name: rate(getattr(arrivals, name)) for name in ("low_rate_per_s", "high_rate_per_s")})
     return arrivals.model_copy(update={"rate_per_s": rate(arrivals.rate_per_s)})
 
 
-def slowed(config: Config, faults: list[Action], name: str, factor: float) -> tuple[Config, list[Action]]:
-    """(config, faults) in which a component's work and its pauses take `factor` times as long."""
+def slowed(config: Config, faults: list[Action], name: str, factor: float, pauses: bool = True) -> tuple[Config, list[Action]]:
+    """(config, faults) in which a component's work, and its `pauses`, take `factor` times as long."""
     part = component(config, name)
-    part = type(part).model_validate(_longer_pauses(part.model_dump(mode="json"), factor))
+    part = type(part).model_validate(_longer_pauses(part.model_dump(mode="json"), factor if pauses else 1.0))
     config = config.model_copy(update={"parts": [part if other.name == name else other for other in config.parts]})
     if part.kind == "service":
         return edited(config, name, speed=min(1000.0, max(0.001, part.speed / factor))), faults
     ids = instances(part)
     earlier = {fault.target: fault.params["factor"] for fault in faults if fault.kind == "slower"}
     others = [fault for fault in faults if fault.kind != "slower" or fault.target not in ids]
-    return config, [*(Action(0, "slower", node, {"factor": min(1000.0, max(0.01, factor * earlier.get(node, 1.0)))}) for node in ids), *others]
+    factors = {node: min(1000.0, max(0.01, factor * earlier.get(node, 1.0))) for node in ids}
+    return config, [*(Action(0, "slower", node, {"factor": total}) for node, total in factors.items()), *others]
 
 
 def _longer_pauses(value: JsonValue, factor: float) -> JsonValue:
@@ -84,4 +91,4 @@ def _longer_pauses(value: JsonValue, factor: float) -> JsonValue:
 
 def autoscales(config: Config) -> bool:
     """Whether the number of instances of a service follows its load."""
-    return any(getattr(part, "autoscaling", None) for part in config.parts)
+    return any(part.kind == "service" and part.autoscaling for part in config.parts)

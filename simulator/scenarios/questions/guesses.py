@@ -10,7 +10,6 @@ from simulator.scenarios.questions.answers import Result
 from simulator.scenarios.questions.trials import Trial
 from simulator.scenarios.questions.wording import listed
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import MAX_INSTANCES, instance_count
 
 AS_DRAWN, WORSE, BETTER = range(3)
 AGREEMENT = 0.1
@@ -62,7 +61,7 @@ def varied(trial: Trial, guesses: list[Guess], variant: int) -> Trial:
         else:
             low, high = 1, 1000 if option == "cores" else 100_000
             if option == "instances":
-                low, high = edits.fewest_instances(name, faults), MAX_INSTANCES - sum(map(instance_count, config.parts)) + instance_count(part)
+                low, high = edits.fewest_instances(name, faults), edits.most_instances(config, name)
             config = edits.edited(config, name, **{option: min(high, max(low, int(getattr(part, option) * factor)))})
     return replace(trial, config=config, actions=faults)
 

@@ -129,7 +129,7 @@ def _disturbed(lab: Lab, trial: Trial, setup: Setup, length_s: float, rate: floa
 
 
 def _has_breakers(trial: Trial) -> bool:
-    return any(getattr(link, "circuit_breaker", None) for link in trial.config.links)
+    return any(link.circuit_breaker for link in trial.config.links)
 
 
 def _before(samples: list[Sample], span_s: float) -> Sample:

@@ -132,7 +132,7 @@ def _grid(load: float, top: float, unit: str, cell_events_per_load: float) -> tu
         step = ceil(step) if unit == "users" else step
         loads = [significant(step * row, 4) for row in range(1, int(top / step) + 1)]
         loads = sorted([*[other for other in loads if abs(other - load) > 0.4 * step][1 - rows:], load])
-        if 2 * lengths * seeds * sum(loads) * cell_events_per_load <= MAX_EVENTS:
+        if 2 * lengths * seeds * sum(loads) * cell_events_per_load <= MAX_EVENTS / seeds:  # further seeds only where they are cheap
             break
     return loads, lengths, seeds
 

@@ -39,7 +39,8 @@ def row_result(setup: Setup, row: list[Cell]) -> Result:
         return Result(text=Phrase(N_("overloaded")), kind="unstable", value=0)
     if "never" in states:
         length_s = setup["lengths_s"][states.index("never")]
-        return Result(text=Phrase(N_("no recovery after a disturbance of {length}"), length=seconds(length_s)), kind="never", value=length_s)
+        text = Phrase(N_("no recovery after a disturbance of {length}"), length=seconds(length_s))
+        return Result(text=text, kind="never", value=length_s)
     return Result(text=Phrase(N_("it recovers")), kind="recovers", value=0)
 
 

@@ -11,9 +11,9 @@ from simulator.scenarios.questions import edits
 from simulator.scenarios.questions.answers import NOW, Answer, Change, Result, Tested, assumptions, tested
 from simulator.scenarios.questions.search import smallest
 from simulator.scenarios.questions.trials import Lab, Trial
-from simulator.scenarios.questions.wording import percent
+from simulator.scenarios.questions.wording import percent, significant
 from simulator.systems.architecture.config import Config
-from simulator.systems.architecture.diagram import MAX_INSTANCES, Drawn, instance_count
+from simulator.systems.architecture.diagram import Drawn
 
 MAX_UTILISATION = 0.85
 """The headroom that a recommendation leaves. A loose SLO alone would accept a component that is almost always saturated."""
@@ -60,7 +60,8 @@ class Sizer:
 
     def _start(self) -> int:
         """A limit of 1,000 of which 5 are in use needs no bisection from 1,000."""
-        return self.current if self._limits(self.current) else min(self.current, 1 + int(2 * self.current * self._utilisation(self.current)))
+        in_use = self.current * self._utilisation(self.current)
+        return self.current if self._limits(self.current) else min(self.current, 1 + int(2 * in_use))
 
     def _utilisation(self, count: int) -> float:
         usage = self.test(count).measured.usage[self.name]
@@ -75,8 +76,8 @@ def _with_size(config: Config, name: str, option: str, count: int) -> Config:
     part, options = edits.component(config, name), dict[str, object]({option: count})
     if part.kind == "function" and part.reserved:
         options = {"reserved": count, "limit": max(part.limit, count)}
-    elif part.kind == "store" and option == "instances":
-        options["reads"] = "any"
+    elif part.kind == "store":  # as in the editor, the price of an instance is proportional to its cores
+        options |= {"price": significant(part.price * count / part.cores, 6)} if option == "cores" else {"reads": "any"}
     elif scaling := getattr(part, "autoscaling", None):
         options["autoscaling"] = scaling.model_copy(update={"min_instances": count, "max_instances": max(count, scaling.max_instances)})
     return edits.edited(config, name, **options)
@@ -86,7 +87,7 @@ def _sizer(lab: Lab, trial: Trial, name: str, option: str) -> Sizer:
     config, part = trial.config, edits.component(trial.config, name)
     current, low, high = getattr(part, option), 1, MAX_CORES if option == "cores" else MAX_CONCURRENCY
     if option == "instances":
-        low, high = edits.fewest_instances(name, lab.document.deeds()), MAX_INSTANCES - sum(map(instance_count, config.parts)) + current
+        low, high = edits.fewest_instances(name, lab.document.deeds()), edits.most_instances(config, name)
         high = min(high, max(current, MAX_REPLICAS)) if part.kind == "store" else high
     elif part.kind == "function":
         current, low = min(part.limit, part.reserved or part.limit), max(1, part.provisioned)
@@ -113,21 +114,22 @@ def size(lab: Lab, trial: Trial, name: str) -> Answer:
     answer["assumptions"] = assumptions(lab, now, [Phrase(N_("Utilisation at most {most} %."), most=percent(MAX_UTILISATION))])
     advised = round(answer["result"]["value"])
     if advised and advised != sizer.current:
-        answer["cases"].append(sizer.test(advised).case(sizer.amount(advised) if sizer.option in ("instances", "cores") else f"{advised:,}"))
+        label = sizer.amount(advised) if sizer.option in ("instances", "cores") else Phrase(N_("Limit {count}"), count=f"{advised:,}")
+        answer["cases"].append(sizer.test(advised).case(label))
         config = _with_size(cast(Config, lab.document.options), name, sizer.option, advised)
         answer["change"] = Change(title=Phrase(N_("Use {amount}"), amount=sizer.amount(advised)), config=config.model_dump(mode="json"))
     if part.kind == "store" and count and count > sizer.current:
         _add_replicas(answer, _sizer(lab, trial, name, "instances"))
-        if part.price:
-            answer["assumptions"].append(Phrase(N_("The price per instance does not grow with its cores.")))
     return answer
 
 
 def _solved(sizer: Sizer, now: Tested, count: int) -> Answer:
     if count > sizer.current:
         sentence = N_("{name} needs {amount}; it has {current}.")
+    elif count < sizer.current:
+        sentence = N_("{name} needs only {amount}; it has {current}.")
     else:
-        sentence = N_("{name} needs only {amount}; it has {current}.") if count < sizer.current else N_("{name} needs {amount}, as it has now.")
+        sentence = N_("{name} needs {amount}, as it has now.")
     return Answer(sentence=Phrase(sentence, name=sizer.name, amount=sizer.amount(count), current=f"{sizer.current:,}"),
                   tone="warning" if count > sizer.current else "good", result=Result(text=sizer.amount(count), kind="count", value=count),
                   cases=[now.case(NOW)], notes=[], assumptions=[], change=None)
@@ -153,8 +155,8 @@ def _add_replicas(answer: Answer, replicas: Sizer) -> None:
     most = replicas.test(replicas.high).measured
     count = replicas.fewest() if most.meets_slo and replicas.has_headroom(replicas.high) else None
     if count is None:
-        answer["notes"].append(Phrase(N_("Read replicas would not be enough, even with {count} instances: every write goes to the primary."),
-                                      count=replicas.high))
+        sentence = N_("Read replicas would not be enough, even with {count} instances. They do not take writes.")
+        answer["notes"].append(Phrase(sentence, count=replicas.high))
         return
     answer["cases"].append(replicas.test(count).case(replicas.amount(count)))
     answer["notes"].append(Phrase(N_("Read replicas also work: {amount} in total, if reads may be stale."), amount=replicas.amount(count)))

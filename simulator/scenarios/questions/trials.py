@@ -14,11 +14,10 @@ from simulator.engine.clock import S
 from simulator.engine.replication import Order
 from simulator.judges.objective import Objective
 from simulator.judges.service import MAX_ERROR_RATE
-from simulator.parts.options import NemesisOptions
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.questions import edits
-from simulator.scenarios.questions.faults import LOADS, in_force
+from simulator.scenarios.questions.faults import LOADS, ON_INSTANCES, component_of, in_force
 from simulator.scenarios.questions.wording import round_up, significant
 from simulator.scenarios.recordings.recording import Recording
 from simulator.scenarios.replayed import replayed
@@ -56,7 +55,7 @@ class Trial:
     def overrides(self) -> dict[str, JsonValue]:
         """The fields in which its scenario document differs from the user's."""
         return {"config": self.config.model_dump(mode="json"), "actions": [action.document() for action in self.actions], "seed": self.seed,
-                "objective": self.slo and self.slo.model_dump(), "duration_s": self.duration_s, "warm_up_s": self.warm_up_s}
+                "objective": self.slo.model_dump() if self.slo else None, "duration_s": self.duration_s, "warm_up_s": self.warm_up_s}
 
 
 def trial_document(document: Mapping[str, JsonValue], overrides: Mapping[str, JsonValue]) -> dict[str, JsonValue]:
@@ -64,14 +63,23 @@ def trial_document(document: Mapping[str, JsonValue], overrides: Mapping[str, Js
     return {**{name: document[name] for name in ("format", "system", "title", "positions") if name in document}, **overrides}
 
 
+def lasting_faults(document: ScenarioDocument) -> list[Action]:
+    """The actions that are still in force at the end, except faults of instances that do not exist at the start."""
+    initial = {node for part in cast(Config, document.options).parts for node in edits.instances(part)}
+    return [fault for fault in in_force(document.deeds()) if fault.kind not in ON_INSTANCES or fault.target in initial]
+
+
 def situation(document: ScenarioDocument) -> Trial:
     """The user's diagram with its last load, and with the faults that are still in force at the end, from the start."""
-    config, faults = cast(Config, document.options).model_copy(update={"nemesis": NemesisOptions()}), in_force(document.deeds())
+    config = cast(Config, document.options).model_copy(update={"nemesis": Config.model_fields["nemesis"].default})
+    faults = lasting_faults(document)
+    for deploy in (fault for fault in faults if fault.kind == "deploy"):
+        config = edits.slowed(config, [], component_of(deploy), deploy.params["factor"], pauses=False)[0]
     for change in (fault for fault in faults if fault.kind in LOADS):
         for clients in config.clients:
             if clients.hostile == (change.kind == "attack") and clients.arrivals.law != "closed":
                 config = edits.edited(config, clients.name, arrivals=edits.scaled(clients.arrivals, change.params["factor"]))
-    return Trial(config, [fault for fault in faults if fault.kind not in LOADS], document.seed, document.objective)
+    return Trial(config, [fault for fault in faults if fault.kind not in (*LOADS, "deploy")], document.seed, document.objective)
 
 
 def is_steady(config: Config) -> bool:
@@ -125,13 +133,20 @@ class Lab:
         order = Order(document.duration_ns, document.warm_up_ns, SAMPLES, actions, inputs, self._beat, trial.slo)
         return Probe(cast(Config, document.options), trial.seed, order)
 
+    def applicable(self, trial: Trial) -> Trial:
+        """`trial` without the faults that others make redundant, such as the failure of a zone whose instances are all down."""
+        if len(trial.actions) < 2:
+            return trial
+        probe = self.start(replace(trial, actions=[]))
+        return replace(trial, actions=[action for action in trial.actions if probe.accepts(action)])
+
     def count(self, probe: Probe) -> None:
         """Add a finished run to the totals."""
         self.events, self.requests = self.events + probe.events, self.requests + probe.requests
 
     def measure(self, trial: Trial) -> Measurement:
-        """Run a trial to its end."""
-        probe = self.start(self.timed(trial))
+        """Run a trial that has a duration to its end."""
+        probe = self.start(trial)
         try:
             return probe.measure()
         except ActionRefused as refused:
@@ -155,7 +170,7 @@ def _settling_s(trial: Trial) -> float:
     """The time that callers need to notice the faults, and a database to fail over."""
     if not trial.actions:
         return 0.0
-    crashed = {action.target.rpartition("-")[0] for action in trial.actions if action.kind == "crash"}
+    crashed = {component_of(action) for action in trial.actions if action.kind == "crash"}
     zone_fails = any(action.kind == "zone_fails" for action in trial.actions)
     failovers = [part.failover_s for part in trial.config.parts
                  if part.kind == "store" and part.instances > 1 and (zone_fails or part.name in crashed)]

@@ -87,7 +87,8 @@ def _compared(lab: Lab, sentences: dict[str, str], name: str, now: Tested, chang
     if not now.measured.meets_slo:
         notes.append(Phrase(N_("The SLO is already missed without this change.")))
     value = found.errors if kind == "failing" else found.p99_ms or 0.0
-    return Answer(sentence=Phrase(sentences[kind], **values), tone=tone, result=Result(text=Phrase(RESULTS[kind], **values), kind=kind, value=value),
+    result = Result(text=Phrase(RESULTS[kind], **values), kind=kind, value=value)
+    return Answer(sentence=Phrase(sentences[kind], **values), tone=tone, result=result,
                   cases=[now.case(NOW), changed.case(title)], notes=notes, assumptions=assumptions(lab, now), change=None)
 
 
@@ -101,9 +102,8 @@ def warm(lab: Lab, trial: Trial, name: str) -> Answer:
     def provisioned(count: int) -> Tested:
         return tested(lab, trial.with_config(edits.edited(trial.config, name, provisioned=count)))
 
-    start = max(1, function.provisioned, round(2 * now.measured.usage[name].cores.used))
-    count = smallest(lambda count: provisioned(count).measured.cold_share[name] <= MAX_COLD_SHARE, start, max(1, function.provisioned), limit)
-    count = count or limit
+    start, low = round(2 * now.measured.usage[name].cores.used), max(1, function.provisioned)
+    count = smallest(lambda count: provisioned(count).measured.cold_share[name] <= MAX_COLD_SHARE, start, low, max(low, limit)) or limit
     before, after = now.measured, provisioned(count).measured
     sentence = Phrase(
         N_("With a provisioned concurrency of {count}, cold starts go from {cold} % to {still} % of invocations and p99 from {before} to "

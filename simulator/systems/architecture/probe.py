@@ -7,6 +7,7 @@ from typing import NamedTuple
 import numpy as np
 
 from simulator.engine import compiled
+from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order
 from simulator.engine.simulation import Plan
@@ -35,7 +36,10 @@ class Limiter:
 
 @dataclass(frozen=True, slots=True)
 class Measurement:
-    """A run after its warm-up. `meets_slo` includes that the load is sustained. `errors`: the share of requests that failed or hang."""
+    """A run after its warm-up. `meets_slo` includes that the load is sustained.
+
+    errors: the share of requests that failed or hang. Those in a queue that keeps growing do not count: that depends on the duration.
+    """
 
     stable: bool
     meets_slo: bool
@@ -91,6 +95,14 @@ class Probe:
         self._run.advance(until_ns)
         self._order.beat()
 
+    def accepts(self, action: Action) -> bool:
+        """Perform an action at time 0, unless it would change nothing."""
+        try:
+            self._run.apply(action)
+        except ActionRefused:
+            return False
+        return True
+
     def sample(self, at_s: float) -> Sample:
         """Advance to a time and read the counters. The order must have no warm-up."""
         self._advance(min(round(at_s * S), self._order.duration_ns))
@@ -116,14 +128,17 @@ class Probe:
     def _measurement(self, usage: list[Usage], found: Bottleneck | None) -> Measurement:
         run, nodes = self._run, self._run.state.nodes
         result, requests, span_s = verdicts(run), Requests(run), (run.now_ns - run.warm_ns) / S
-        missed, latencies, names = requests.failed + result["overdue"], requests.latencies(), [part.name for part in run.config.parts]
+        ended, latencies, names = requests.ok + requests.failed, requests.latencies(), [part.name for part in run.config.parts]
+        missed = requests.failed + (result["overdue"] if result["stable"] or not requests.ok else 0)
         p99_ns = latencies.quantile(0.99) if latencies.count and result["stable"] else None
+        limiter = None if found is None else Limiter(names[found.component], found.resource, found.utilisation, found.saturated,
+                                                     *describe(run, found))
         return Measurement(
             stable=result["stable"], meets_slo=result["served"] and (result["objective"] is None or bool(result["objective"]["met"])),
             p99_ms=None if p99_ns is None else p99_ns / MS, errors=missed / max(1, requests.ok + missed),
-            cost_per_h=sum(cost_per_h(run, part) for part in run.config.parts), requests_per_s=(requests.ok + missed) / span_s,
+            cost_per_h=sum(cost_per_h(run, part) for part in run.config.parts), requests_per_s=(ended + result["overdue"]) / span_s,
             span_s=span_s, usage=dict(zip(names, usage, strict=True)),
             cold_share={function.name: int(pool.cold) / max(1, int(pool.cold + pool.waited + pool.warm))
                         for function, pool in zip(run.config.functions, run.state.pools, strict=False)},
             unprocessed=int((nodes["accepted"] - nodes["processed"]).sum()),
-            limiter=found and Limiter(names[found.component], found.resource, found.utilisation, found.saturated, *describe(run, found)))
+            limiter=limiter)

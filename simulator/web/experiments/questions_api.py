@@ -46,7 +46,8 @@ class Questions(Api):
             document = service.redacted_document(lookup.question(wanted["like"], self.who), self.who)
         else:
             document = scenario.document if scenario else wanted["document"]
-        made = create_question(document, self.who, wanted["question"], wanted.get("component") or "", wanted.get("mitigation") or "", scenario)
+        component, mitigation = wanted.get("component") or "", wanted.get("mitigation") or ""
+        made = create_question(document, self.who, wanted["question"], component, mitigation, scenario)
         return Response(shown_question(made, self.who), status=201)
 
 

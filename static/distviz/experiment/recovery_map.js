@@ -89,7 +89,7 @@ function Cell({ map, rows, row, column, large, own, chosen, choose, open }) {
       onFocus=${() => choose(place)} onMouseMove=${() => isChosen || choose(place)} onClick=${() => cell && open(place)}>
       ${large && cell?.state === "recovers" && html`<small>${t("recovers in")}</small>`}<b>${text}${split && "*"}</b>
     </button>
-    ${large && isOwn && isChosen && html`<span class="recovery-point" aria-hidden="true"><b>${t("Your operating point")}</b>${placeText(map, place)}</span>`}
+    ${large && isOwn && isChosen && column < map.lengths_s.length - 1 && html`<span class="recovery-point" aria-hidden="true"><b>${t("Your operating point")}</b>${placeText(map, place)}</span>`}
   </td>`;
 }
 

@@ -1,0 +1,57 @@
+"""Diagrams for the tests of questions, and a way to answer one without a database."""
+
+from simulator.scenarios.document import parse
+from simulator.scenarios.questions import plan
+from simulator.scenarios.questions.trials import Lab
+
+S = 10**9
+
+
+def exponential(mean_ms: float) -> dict:
+    return {"law": "exponential", "mean_ms": mean_ms}
+
+
+def users(rate: float, **more) -> dict:
+    return {"kind": "clients", "name": "users", "arrivals": {"law": "poisson", "rate_per_s": rate}, **more}
+
+
+def service(name: str, mean_ms: float, *steps: dict, **more) -> dict:
+    return {"kind": "service", "name": name, "endpoints": [{"steps": [{"do": "work", "time": exponential(mean_ms)}, *steps]}], **more}
+
+
+def scenario(parts: list[dict], links: list[dict] = (), config: dict | None = None, **more) -> dict:
+    return {"format": "distviz-scenario/1", "system": "architecture", "title": "Checkout", "duration_s": 30,
+            "config": {"parts": parts, "links": list(links), **(config or {})}, **more}
+
+
+def single(rate: float, link: dict | None = None, options: dict | None = None, **more) -> dict:
+    """One service with 10 ms of work per request, and by default no timeout."""
+    return scenario([users(rate), service("api", 10, **(options or {}))],
+                    [{"source": "users", "target": "api", "timeout_ms": None, **(link or {})}], **more)
+
+
+def storm(rate: float = 70) -> dict:
+    """A capacity of 100 requests per second, and three attempts of 500 ms."""
+    return single(rate, {"timeout_ms": 500, "tries": 3}, positions={"users": [10, 20], "api": [400, 20]})
+
+
+def shop() -> dict:
+    """Two services behind a balancer, with a look-aside cache that crashes. Without it the database needs 400 x 12 ms = 4.8 cores."""
+    call = {"do": "call", "part": "db", "endpoint": "read", "cache": "cache"}
+    parts = [users(400, patience_ms=1000, asks=[{"part": "balancer"}]),
+             {"kind": "balancer", "name": "balancer", "routes": [{"target": "a"}, {"target": "b"}]},
+             *(service(name, 4, call, instances=2, cores=2, threads=32, backlog=100) for name in "ab"),
+             {"kind": "cache", "name": "cache", "hit_share": 0.9},
+             {"kind": "store", "name": "db", "cores": 1, "read": exponential(12), "write": exponential(12), "price": 0.1}]
+    return scenario(parts, actions=[{"at_ns": 10 * S, "kind": "crash", "target": "cache-0"}])
+
+
+def answers(raw: dict, key: str, component: str = "") -> list:
+    """The results of a question's first tasks: the answer and those of its variants, or the setup of a map."""
+    document = parse(raw)
+    question = plan.checked(document, key, component)
+    return [plan.perform(Lab(document, {}), question, task) for task in plan.first_tasks(document, question)]
+
+
+def answer(raw: dict, key: str, component: str = "") -> dict:
+    return answers(raw, key, component)[0]
