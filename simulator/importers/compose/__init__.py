@@ -6,10 +6,11 @@ from typing import BinaryIO
 
 from simulator.importers.compose.composition import Component, Composition, Link
 from simulator.importers.compose.document import documents
-from simulator.importers.compose.lifecycle import exposure, roles
-from simulator.importers.compose.links import links
+from simulator.importers.compose.lifecycle import exposure, roles_of
+from simulator.importers.compose.links import links as links_of  # importing the module by its former name rebinds `links`
 from simulator.importers.compose.scenario import scenario_of_compose
-from simulator.importers.compose.services import Service, as_mapping, services
+from simulator.importers.compose.services import Service, as_mapping
+from simulator.importers.compose.services import services as services_of  # likewise
 from simulator.importers.compose.sizes import cpus, instances, memory_bytes, reserved_cpus
 from simulator.importers.compose.traefik import traefik_routes
 from simulator.importers.diagram.kinds import ComponentKind, is_monitoring, kind_by_name, kind_of
@@ -23,11 +24,11 @@ Part, PartKind = Component, ComponentKind  # the released names
 def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, name: str = "") -> Composition:
     """Parse the Compose file called `name`. `variables` are those of its .env file. Raises Mistake for an invalid file."""
     remarks: list[Phrase] = []
-    found = services(documents(file), variables or {}, remarks, name)
+    found = services_of(documents(file), variables or {}, remarks, name)
     components = [_component(name, service) for name, service in found.items()]
     kinds = {component.name: component.kind for component in components}
-    dependencies, routes = links(found, kinds), traefik_routes(found)
-    role = roles(found, kinds, dependencies)
+    dependencies, routes = links_of(found, kinds), traefik_routes(found)
+    role = roles_of(found, kinds, dependencies)
     components = [replace(component, role=role[component.name], routes=routes.get(component.name, ())) for component in components]
     return Composition(tuple(components), dependencies, tuple(dict.fromkeys(remarks)))
 

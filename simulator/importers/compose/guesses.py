@@ -9,6 +9,7 @@ from simulator.importers.diagram.kinds import kind_by_name
 Callees = dict[str, list[str]]
 
 _DATA = ("store", "cache", "queue")
+_FRONT_END = re.compile(r"front|gateway|(?:page|\bweb|\bui)\b", re.I)
 _MIN_BACKENDS = 3
 """One or two services without callers may be background processes. More are taken for the backends of the front end."""
 
@@ -55,8 +56,9 @@ def _is_backend(component: Component) -> bool:
 
 
 def _fronts(components: Mapping[str, Component], callees: Callees) -> list[str]:
-    """The services that get requests from outside, directly or through proxies."""
-    found = [name for name, component in components.items() if component.exposure == Exposure.PUBLIC]
+    """The services that get requests from outside, directly or through proxies. If none is exposed, those named like a front end."""
+    found = [name for name, component in components.items() if component.exposure == Exposure.PUBLIC and component.kind not in _DATA]
+    found = found or [name for name, component in components.items() if component.expects_calls and _FRONT_END.search(name)]
     for name in found:
         if components[name].kind == "proxy":
             found += [target for target in callees[name] if target not in found]

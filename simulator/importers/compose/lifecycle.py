@@ -30,7 +30,7 @@ def _exposure(port: object) -> Exposure:
     return Exposure.PUBLIC if published and not address.startswith(_LOOPBACK) else Exposure.LOCAL
 
 
-def roles(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind], links: Sequence[Link]) -> dict[str, Role]:
+def roles_of(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind], links: Sequence[Link]) -> dict[str, Role]:
     """The role of each service. What the file states counts for more than what a name suggests."""
     completed = {name for service in services.values() for name, options in as_mapping(service.get("depends_on")).items()
                  if as_mapping(options).get("condition") == "service_completed_successfully"}

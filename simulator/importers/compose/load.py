@@ -19,7 +19,8 @@ _DELIVERIES, _DEFAULT_TIMEOUT_MS, _MAX_TIMEOUT_MS = 10, 1000.0, 86_400_000.0
 _TIMEOUT_FACTOR = 20
 """A timeout of this many unloaded response times is practically never reached at half load."""
 
-_MEMORY_HEADROOM = 16
+_MEMORY_HEADROOM, _FEW_CALLS = 16, 32
+"""Memory must hold the peaks of concurrency. They are relatively higher if it has room for only a few calls."""
 
 
 class Load:
@@ -68,7 +69,8 @@ class Load:
         instances = 1 if spec["kind"] == "store" else number("instances")  # the primary serves all reads
         found = [MAX_UTILISATION * instances * number("cores") / self._time_ms[name]]
         if "memory_mb" in spec:
-            found.append(instances * number("memory_mb") / _MEMORY_HEADROOM / self.response_ms[name])
+            calls = number("memory_mb")
+            found.append(instances * calls / _MEMORY_HEADROOM * min(1, calls / _FEW_CALLS) / self.response_ms[name])
         if spec["kind"] == "queue":
             found.append(MAX_UTILISATION * _DELIVERIES / (2 * max(self.response_ms[to] for to in self._topology.callees[name])))
         return found

@@ -1,0 +1,44 @@
+"""Reads the facts that tests compare out of an imported scenario."""
+
+from simulator.scenarios.document import parse
+from simulator.scenarios.play import prepare
+from tests.importers.importing import imported
+
+
+class Imported:
+    """The scenario of a file. `text` includes the remarks."""
+
+    def __init__(self, content, name="compose.yaml"):
+        self.document, remarks = imported(content, name)
+        self.parts = {part["name"]: part for part in self.document["config"]["parts"]}
+        self.text = " ".join([self.document["text"]["en"], *remarks])
+        self.requests = [(ask["part"], ask["endpoint"]) for ask in self.parts["clients"]["asks"]]
+
+    def steps(self, name):
+        """The call steps of a service."""
+        return [step for endpoint in self.parts[name].get("endpoints", ()) for step in endpoint["steps"] if step["do"] == "call"]
+
+    def routes(self, name):
+        """(path, target, weight) of each route."""
+        return [(route["path"], route["target"], route["weight"]) for route in self.parts[name].get("routes", ())]
+
+    @property
+    def calls(self):
+        """Every call as "source>target"."""
+        found = {f"clients>{part}" for part, _endpoint in self.requests}
+        for name, part in self.parts.items():
+            targets = [part.get("target"), *(target for _path, target, _weight in self.routes(name)),
+                       *(step.get(key) for step in self.steps(name) for key in ("part", "cache"))]
+            found |= {f"{name}>{target}" for target in targets if target}
+        return found
+
+    def run(self, **changes):
+        """The summary of a run."""
+        playing = prepare(parse(self.document | changes), keep=False)
+        playing.rush()
+        return playing.summary()
+
+
+def calls(text):
+    """The set of the calls in "a>b b>c"."""
+    return set(text.split())
