@@ -5,7 +5,9 @@ import shlex
 from collections.abc import Iterator
 from pathlib import Path
 
-from simulator.importers.diagram.common import ImportedScenario
+from simulator.importers.diagram.common import ImportedScenario, rounded
+from simulator.scenarios.document import parse
+from simulator.scenarios.trace_calibration import TraceCalibration
 from simulator.systems.architecture.config import Config
 from simulator.systems.architecture.diagram import Drawn
 from simulator.systems.architecture.wiring import calls, programs, routes_of
@@ -22,9 +24,23 @@ def report(document: ImportedScenario, output: Path | None) -> str:
     rows = [("component", "kind", "size", "guessed", "calls"), *map(_row, components)]
     notes = [f"- {sentence}" for sentence in _SENTENCE_END.split(document["text"]["en"])]
     sections = [[document["title"]["en"]], list(_table(rows)), notes]
+    if calibration := parse(dict(document)).calibration:
+        sections.append(_calibration(calibration))
     if output:
         sections.append([f"Wrote {output}. Run it with: distviz simulate {shlex.quote(str(output))}"])
     return "\n\n".join("\n".join(map(_printable, lines)) for lines in sections)
+
+
+def _calibration(calibration: TraceCalibration) -> list[str]:
+    def milliseconds(value: float | None) -> str:
+        return "-" if value is None else f"{rounded(value, 3):,.10g} ms"
+
+    rows = [("endpoint", "requests", "p50 measured", "p50 simulated", "p99 measured", "p99 simulated", "verdict"),
+            *((entry.name, f"{entry.requests:,}", *map(milliseconds, (entry.measured.p50_ms, entry.simulated.p50_ms, entry.measured.p99_ms,
+                                                                     entry.simulated.p99_ms)), entry.verdict)
+              for entry in calibration.entries)]
+    verdict, sentence = calibration.judged()
+    return [f"calibration: {verdict}. {sentence}", *_table(rows)]
 
 
 def _row(component: Drawn) -> tuple[str, ...]:

@@ -23,6 +23,9 @@ _HEAD_BYTES = 4096
 
 def reject_other_kind(name: str, expected: str) -> None:
     """Raise CommandError if the file is recognisably of another kind than `expected`: "log", "proxy", "scenario" or "architecture"."""
+    if expected == "log" and Path(name).is_dir():
+        raise CommandError(f"{name} is a folder, not a request log. If it holds traces, a Compose file or Kubernetes manifests, turn it "
+                           f"into a scenario with: distviz import {shlex.quote(name)} -o scenario.json")
     _reject(name, _kind(Path(name)), expected)
 
 

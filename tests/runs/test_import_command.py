@@ -1,0 +1,98 @@
+"""`import` writes a scenario file that runs, and each command names the right one for a file of another kind."""
+
+import json
+from io import StringIO
+from pathlib import Path
+
+import pytest
+import yaml
+from django.core.management import call_command
+from django.core.management.base import CommandError
+
+from tests.importers.kubernetes.written import SHOP
+from tests.importers.traces.written import Piece, jaeger, numbered, otlp, zipkin
+
+pytestmark = [pytest.mark.proof, pytest.mark.xdist_group("architecture")]
+
+SPANS = numbered(*(Piece("shop", "GET /", 100_000 * at, 100_000 * at + 900, "server") for at in range(30)))
+FILES = {"compose.yaml": "services:\n  web: {image: a, depends_on: [db], env_file: a}\n  db: {image: mysql, cpus: 4}\n",
+         "more.yaml": "services:\n  web: {scale: 3}\n", "shop.yaml": yaml.safe_dump_all(SHOP), "otlp.json": otlp(SPANS),
+         "jaeger.json": jaeger(SPANS), "zipkin.json": zipkin(SPANS), "nginx.conf": "upstream a { server b; }",
+         "requests.csv": "time,duration_ms\n1700000000,5\n1700000001,6\n1700000002,7\n",
+         **{f"k8s/{at}.yml": yaml.safe_dump(made) for at, made in enumerate(SHOP)}}
+
+
+@pytest.fixture(autouse=True)
+def files(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("k8s").mkdir()
+    for name, text in FILES.items():
+        Path(name).write_text(text, encoding="utf-8")
+
+
+def command(line):
+    output, errors = StringIO(), StringIO()
+    call_command(*line.split(), stdout=output, stderr=errors)
+    return output.getvalue(), errors.getvalue()
+
+
+def parts(arguments):
+    return {part["name"]: part for part in json.loads(command(f"import {arguments}")[0])["config"]["parts"]}
+
+
+@pytest.mark.parametrize("name", ["compose.yaml", "shop.yaml", "otlp.json"])
+def test_the_scenario_file_runs_without_a_database(name):
+    report, errors = command(f"import {name} -o out.json")
+    assert "guessed" in report and report.endswith("distviz simulate out.json\n") and not errors
+    assert json.loads(command("simulate out.json --json")[0])["stable"]
+
+
+def test_the_report_names_guesses_and_omissions_beside_the_json():
+    _document, report = command("import compose.yaml")
+    rows = {line.split()[0]: " ".join(line.split()[1:]) for line in report.splitlines() if line}
+    assert rows["web"] == "service 1 x 2 CPU cores, times and calls db" and rows["db"] == "database 1 x 4 CPU times"
+    assert "env_file" in report
+
+
+def test_the_report_on_traces_has_their_calibration():
+    lines = command("import zipkin.json")[1].splitlines()
+    assert lines[-3].startswith("calibration: few. ") and lines[-1].split()[-8:-3] == ["30", "0.9", "ms", "0.9", "ms"]
+
+
+def test_an_existing_file_is_replaced_only_with_force():
+    with pytest.raises(CommandError, match="--force"):
+        command("import compose.yaml -o more.yaml")
+    assert Path("more.yaml").read_text(encoding="utf-8") == FILES["more.yaml"]
+    command("import compose.yaml -o more.yaml --force")
+    assert json.loads(Path("more.yaml").read_bytes())["system"] == "architecture"
+
+
+def test_a_folder_or_several_files_are_read_together():
+    assert parts("k8s") == parts(" ".join(f"k8s/{at}.yml" for at in range(len(SHOP)))) == parts("shop.yaml")
+    assert parts("compose.yaml more.yaml")["web"]["instances"] == 3
+    assert set(parts("otlp.json jaeger.json")) == {"clients", "shop"}
+
+
+@pytest.mark.parametrize(("options", "cores"), [("--cores 8", (8, 4)), ("--cores 8 --cores DB=1", (8, 1))])
+def test_options_replace_guesses(options, cores):
+    found = parts(f"compose.yaml --rate 150 {options}")
+    assert (found["web"]["cores"], found["db"]["cores"]) == cores and found["clients"]["arrivals"]["rate_per_s"] == 150
+    assert not {"cores", "arrivals"} & {option for part in found.values() for option in part.get("guessed", ())}
+
+
+def test_the_sampling_rate_scales_the_load_of_traces():
+    whole, sampled = (parts(f"otlp.json --sampling-rate {rate}")["clients"]["arrivals"]["rate_per_s"] for rate in ("1", "10%"))
+    assert sampled == pytest.approx(10 * whole)
+
+
+@pytest.mark.parametrize(("line", "message"), [
+    *((f"simulate --recording {name}", f"distviz import {name}")
+      for name in ("otlp.json", "jaeger.json", "zipkin.json", "shop.yaml", "k8s")),
+    ("import requests.csv", "simulate --recording requests.csv"), ("import nginx.conf", "--proxy-config nginx.conf"),
+    ("import missing.yaml", "missing.yaml: No such file"), ("import compose.yaml shop.yaml", "must all be"),
+    ("import compose.yaml --cores shop=2", "--cores: .*no component called shop"), ("import compose.yaml --cores 0", "--cores: "),
+    ("import compose.yaml --rate nan", "--rate: "), ("import compose.yaml --sampling-rate 0.1", "only to traces"),
+    ("import otlp.json --rate 5", "--sampling-rate")])
+def test_an_error_names_the_right_way(line, message):
+    with pytest.raises(CommandError, match=message):
+        command(line)
