@@ -242,7 +242,7 @@ def false_figures(reader: Reader, now: State, words: str) -> tuple[list[str], in
         r"^(?!the uplinks? of ).*?((?:\w+-\d+(?:, | and )?)+) (?:is|are) (down|paused)": are,
         r"(\d+) nodes are down$": lambda many: count(many) == sum(node["state"] == "down" for node in now.nodes.values()),
         r"(\w+-\d+) is the leader": lambda name: now.nodes[name].get("standing", now.nodes[name].get("phase")) in ("leader", "leading"),
-        r"([\d,]+) \w+ are queued (?:at|in) ([a-z][\w -]*)$": lambda many, at: now.queued[at] == count(many),
+        r"([\d,]+) \w+ are queued (?:at|in) ([a-z][a-z_ -]*)$": lambda many, at: now.queued[at] == count(many),
         r"^([\d,]+) messages? from .* dead-lettered": lambda many: now.gauges["dead_letters"] == count(many),
         r"([\d,]+) requests are waiting for a response": lambda many: now.queued[None] == count(many),
         r"(a network partition)": lambda _words: bool(now.cut),
