@@ -18,11 +18,10 @@ if TYPE_CHECKING:
 STANDARD_FAULTS = ("crash", "restart", "restart_wiped", "pause", "resume", "isolate", "cut", "mend", "delay_link", "lose", "partition",
                    "heal")
 PRESENT = ("up", "paused", "down")
-_REMOVED = N_("{target} has been removed.")
 ZONE = Param("zone", N_("Zone"), 1, 1, 16, integer=True)
 
 OWN_ACTIONS = (
-    ActionSpec("slower", N_("Slow down"), "node", PRESENT, _REMOVED, (Param("factor", N_("Slowdown factor"), 4.0, 0.01, 1000.0),), "s",
+    ActionSpec("slower", N_("Slow down"), "node", (), "", (Param("factor", N_("Slowdown factor"), 4.0, 0.01, 1000.0),), "s",
                N_("{target} now takes {factor}× as long")),
     ActionSpec("flush", N_("Flush caches"), "", (), "", (), "f", N_("all caches flushed")),
     ActionSpec("hand_over", N_("Fail over databases"), "", (), "", (), "", N_("databases failed over to new primaries")),
@@ -42,8 +41,8 @@ ACTIONS = (*OWN_ACTIONS, *[spec for spec in FAULTS if spec.kind in STANDARD_FAUL
 
 def slow_down(world: World, node: Instance, factor: float) -> None:
     """Make all work of an instance take `factor` times as long."""
-    part = world.run.program.components[node.role]
-    world.run.command(Command.SLOW, node.index, factor / (part.speed if part.kind == "service" else 1.0))
+    node.slow_factor = factor
+    world.apply_slowdown(node)
 
 
 def deploy(world: World, node: Instance, factor: float) -> dict[str, str]:

@@ -98,6 +98,7 @@ ARCHITECTURE = System(
         N_("Layer 4 and layer 7 load balancers. Gateways with TLS, authentication, load shedding, and limits per IP address, account "
            "and connection."),
         N_("Per-instance memory, which limits the number of concurrent calls; group commit of disk writes."),
+        N_("Autoscaling by CPU utilisation (Kubernetes HPA), rolling deploys with draining, and circuit breakers (Resilience4j)."),
         N_("Crashes, pauses, slow instances, link failures, message loss, availability zones and changing load."),
     ),
     left_out=(
@@ -108,6 +109,9 @@ ARCHITECTURE = System(
         N_("Bandwidth and serialization cost."),
         N_("CPU cores of an execution environment: in this model, target utilisation is based on concurrent invocations, not CPU time."),
         N_("Out-of-memory kills, request priorities, and closing abusive connections."),
+        N_("Autoscaling on other metrics than CPU, the age of metrics, scale-down rate limits, node capacity, warm-up of new instances, "
+           "automatic restarts and rollbacks."),
+        N_("Circuit breakers for each calling instance, time-based windows and slow-call thresholds."),
         N_("The data itself: a database tracks the version of each key, not its value."),
     ),
 )

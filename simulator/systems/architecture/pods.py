@@ -38,9 +38,10 @@ class Pod:
         return self.phase == Phase.OFF and not self.node.is_registered
 
     def start(self, startup_s: float, slowdown: float) -> None:
-        """Create the instance. slowdown: that of the kernel's Node."""
-        if self._run.state.nodes["slowdown"][self.node.index] != slowdown:
-            self._run.command(Command.SLOW, self.node.index, slowdown)
+        """Create the instance. slowdown: that of its version."""
+        if self.node.version_factor != slowdown:
+            self.node.version_factor = slowdown
+            self._run.cluster.apply_slowdown(self.node)
         self._enter(Phase.STARTING, "starting")
         self._after(startup_s, self._become_ready)
 

@@ -1,5 +1,7 @@
 """Keeps the desired number of instances of a service running, and replaces them in a deploy as a Kubernetes Deployment does."""
 
+from collections import Counter
+
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.systems.architecture.autoscaling import Autoscaler
@@ -81,11 +83,11 @@ class ReplicaSet:
         free = [(node, zone) for node, zone in zip(self.nodes, self._zones, strict=True) if node.index not in used and zone not in failed]
         if not free:
             return False
-        occupied = [self._zones[pod.node.index - self.nodes[0].index] for pod in pods if pod.version == self._version]
-        node, _zone = min(free, key=lambda candidate: occupied.count(candidate[1]))
+        occupied = Counter(self._zones[pod.node.index - self.nodes[0].index] for pod in pods if pod.version == self._version)
+        node, _zone = min(free, key=lambda candidate: occupied[candidate[1]])
         options = self.service.autoscaling if self.service.autoscaling and self._deploy_began_ns is None else self._rollout
         self._pods.append(Pod(self.run, node, self._version, self.reconcile))
-        self._pods[-1].start(options.startup_s, self._slowdown / self.service.speed)
+        self._pods[-1].start(options.startup_s, self._slowdown)
         return True
 
     def _hand_over_sagas(self) -> None:

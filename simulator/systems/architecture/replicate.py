@@ -1,11 +1,13 @@
 """One replication of an experiment: the same kernel and verdicts as any run, with few samples and no trace."""
 
 from collections import deque
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass
 
 import numpy as np
 
 from simulator.engine import compiled
+from simulator.engine.action import ActionRefused
 from simulator.engine.clock import MS, S
 from simulator.engine.replication import Order, Replication
 from simulator.engine.simulation import Plan
@@ -38,7 +40,10 @@ class Counts:
 
 
 def replicate(facts: System, config: Config, seed: int, order: Order) -> Replication:
-    """Run one replication. Raises ActionRefused if the system refuses one of the order's actions."""
+    """Run one replication. Raises ActionRefused if the system refuses one of the order's actions.
+
+    Which instances of an autoscaled or deployed service exist depends on the seed, so a fault that does not apply to one is skipped.
+    """
     step = max(1, order.duration_ns // order.samples)
     stops = sorted({*range(step, order.duration_ns, step), order.warm_ns or order.duration_ns, order.duration_ns})
     cut = Plan(order.duration_ns, order.duration_ns, order.duration_ns)
@@ -51,7 +56,9 @@ def replicate(facts: System, config: Config, seed: int, order: Order) -> Replica
         while actions and actions[0].at_ns < stop:
             action = actions.popleft()
             run.advance(action.at_ns)
-            run.apply(action)
+            target = run.cluster.nodes.get(action.target)
+            with suppress(ActionRefused) if target and target.role in run.replica_sets and action.kind != "deploy" else nullcontext():
+                run.apply(action)
         if stop == order.warm_ns:
             run.advance(stop - 1)  # requests sent exactly at the end of the warm-up are measured
             before = _counts(run.state)

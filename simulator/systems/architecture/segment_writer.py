@@ -209,6 +209,7 @@ class SegmentWriter:
         """Flattened by sample: a value for each instance, and the total critical path so far, with TIME_USES values for each component.
 
         outside: calls queued for a thread; waiting: other queued calls; taken: threads in use.
+        Only if the diagram uses them: the Phase of each instance, and the BreakerState of each link.
         """
         state, nodes = samples.state, samples.state.nodes
         waiting, environments = samples.queued - samples.queued_for_thread, np.zeros_like(samples.queued)
@@ -218,6 +219,10 @@ class SegmentWriter:
                   "taken": np.where(nodes["threads"] < 0, 0, nodes["threads"] - nodes["free_threads"]), "environments": environments,
                   "dead_letters": nodes["dead_letters"], "pending": pending(nodes)}
         columns: Columns = {name: column[1:].astype("u4").reshape(-1) for name, column in levels.items()}
+        if self._run.replica_sets:
+            columns["phase"] = nodes["phase"][1:].astype("u1").reshape(-1)
+        if len(self._run.state.breakers):
+            columns["breaker"] = state.breakers["state"][1:].astype("u1").reshape(-1)
         return columns | {"blame_ms": (state.critical_path[1:] / MS).astype("f4").reshape(-1)}
 
     def _messages(self, calls: Ints, from_ns: int) -> SampledMessages:

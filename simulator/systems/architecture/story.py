@@ -11,6 +11,7 @@ STORY: dict[str, tuple[Line, ...]] = {
                ({"outcome": "rejected"}, N_("{src} is at capacity and rejects the call from {node}.")),
                ({"outcome": "limited"}, N_("{src} throttles the call from {node}: too many requests.")),
                ({"outcome": "refused"}, N_("{node} cannot reach {src}, which is down.")),
+               ({"outcome": "circuit_open"}, N_("The call from {node} fails at {src} because a circuit breaker is open.")),
                ({"outcome": "crashed"}, N_("The call from {node} fails because {src} crashed.")),
                N_("{src} returns an error to {node}.")),
     "slower": (N_("{target} now takes {factor}× as long."),),

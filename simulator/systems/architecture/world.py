@@ -32,15 +32,18 @@ class Instance:
     """An instance of a component. index: its row of the kernel's nodes. role: the component's name.
 
     state: "up", "paused" or "down", or one of ABSENT. is_registered: callers regard it as an instance of its component.
+    slow_factor: of the action `slower`. It stays when the instance is replaced, like a slow machine. version_factor: of its deploy.
     """
 
-    __slots__ = ("disk", "drift_ppm", "handling_ns", "id", "index", "is_registered", "links", "role", "skew_ns", "state")
+    __slots__ = ("disk", "drift_ppm", "handling_ns", "id", "index", "is_registered", "links", "role", "skew_ns", "slow_factor", "state",
+                 "version_factor")
 
     def __init__(self, index: int, id: str, role: str, exists: bool = True) -> None:
         self.index, self.id, self.role = index, id, role
         self.state, self.is_registered = "up" if exists else "off", exists
         self.handling_ns = self.skew_ns = 0
         self.drift_ppm = 0.0
+        self.slow_factor = self.version_factor = 1.0
         self.disk = Disk()
         self.links: dict[str, Wire] = {}
 
@@ -154,6 +157,11 @@ class World:
         self.report_health(node)
         if node.role in self.run.replica_sets:  # a deploy may have been waiting for it
             self.run.call_later(0, self.run.replica_sets[node.role].reconcile)
+
+    def apply_slowdown(self, node: Instance) -> None:
+        """Write an instance's speed to the kernel."""
+        part = self.run.program.components[node.role]
+        self.run.command(Command.SLOW, node.index, node.slow_factor * node.version_factor / (part.speed if part.kind == "service" else 1.0))
 
     def resume(self, node: Instance) -> None:
         """Resume a paused instance."""

@@ -55,7 +55,7 @@ function counters(desk, frames) {
   const counter = (name, value) => each(name[0].toUpperCase() + name.slice(1), value);
   const stores = desk.lanes.value.map(({ store }) => store);
   const gauges = desk.kernel.metrics(desk.system).filter((metric) => metric.gauge && stores.some(metric.in));
-  const up = ({ nodes }) => t("{up} of {all}", { up: nodes.filter(({ state }) => state === "up").length, all: nodes.filter(({ state }) => state !== "removed").length }).replaceAll(" ", "\u00a0");
+  const up = ({ nodes }) => t("{up} of {all}", { up: nodes.filter(({ state }) => state === "up").length, all: nodes.filter(({ state }) => state !== "removed" && state !== "off").length }).replaceAll(" ", "\u00a0");
   return [
     ...gauges.map(({ title, read, say }) => each(title(), (frame) => say(read(frame)))),
     counter(t("operations in progress"), ({ in_progress: count }) => number(count)),

@@ -22,7 +22,7 @@ export function levelOf({ width, height, scale = 1 }) {
 /** What is wrong with a node, in words; `ills` as `illsOf` finds them. "up" where nothing is. */
 export function condition(node, ills) {
   const words = {
-    down: () => t("crashed"), removed: () => t("removed"), paused: () => t("paused"),
+    down: () => t("crashed"), removed: () => t("removed"), paused: () => t("paused"), starting: () => t("starting"), off: () => t("not running"),
     slow: () => t("slow: +{ms} ms", { ms: number(node.slow_ms, 1) }), skewed: () => clockWords(node),
     slow_disk: () => t("slow disk: {ms} ms", { ms: number(node.fsync_ms, 1) }),
   };

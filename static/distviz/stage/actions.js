@@ -47,7 +47,7 @@ function refusal(spec, target, states) {
 /** The state of a node, a link or a message as one word. */
 export function stateWord(state) {
   const words = {
-    up: t("up"), down: t("crashed"), paused: t("paused"), draining: t("draining"), removed: t("removed"), starting: t("starting"),
+    up: t("up"), down: t("crashed"), paused: t("paused"), draining: t("draining"), removed: t("removed"), starting: t("starting"), off: t("not running"),
     open: t("open"), cut: t("link down"), altered: t("changed"), "in flight": t("in flight"), settled: t("no longer in flight"),
   };
   return words[state] ?? state ?? t("not created yet");

@@ -28,6 +28,7 @@ function ServedLoad({ run, summary }) {
 const FAILURES = {
   timeout: () => t("timed out"), late: () => t("missed the deadline"), crashed: () => t("lost in a crash"), refused: () => t("sent to a crashed server"),
   no_instance: () => t("with no server available"), rejected: () => t("rejected (queue full)"), limited: () => t("throttled"), failed: () => t("returned an error"),
+  circuit_open: () => t("rejected by a circuit breaker"),
 };
 
 /** Why the requests of an architecture failed, the most frequent reason first. */
