@@ -82,6 +82,16 @@ CLAIMS = {
     ("stolen-passwords", 1, 0.5): lambda at: at.lately("login", "failed") > 400,
     ("stolen-passwords", 2, 1): lambda at: at.now("login", "waiting") < 10,
     ("false-payments", 1, 1): lambda at: "once" in at.violated(),
+    ("autoscaling", 0, 10): lambda at: at.summary["parts"][2]["instances"] == 2 and 0.6 < at.summary["parts"][2]["utilisation"] < 0.72,
+    ("autoscaling", 1, 1): lambda at: at.summary["parts"][2]["instances"] == 3 and at.now("shop-2", "answered") == 0,
+    ("autoscaling", 2, 4): lambda at: at.summary["parts"][2]["instances"] == 4 and at.lately("shop-3", "answered") > 0 < at.responses()[1],
+    ("autoscaling", 3, 5): lambda at: at.summary["parts"][2]["instances"] == 5 and at.responses()[1] == 0,
+    ("rolling-deploy", 0, 1): lambda at: at.summary["parts"][2]["instances"] == 5 and at.now("shop-4", "answered") == 0,
+    ("rolling-deploy", 1, 1): lambda at: 0.18 < at.responses()[1] / sum(at.responses()) < 0.22,
+    ("rolling-deploy", 2, 2): lambda at: at.responses()[0] > 0 == at.responses()[1],
+    ("circuit-breaker", 0, 0.2): lambda at: at.now("shop", "taken") == 20,
+    ("circuit-breaker", 1, 1): lambda at: at.now("shop", "taken") < 5 and at.responses()[0] > 70 and at.responses()[1] == 0,
+    ("circuit-breaker", 2, 1): lambda at: at.lately("recommendations", "answered") > 70,
     ("bug-to-find", 1, 1): lambda at: at.summary["metrics"][0]["value"] > 0,
 }
 """Keyed by (scenario, beat, seconds before the beat that the claim covers)."""
@@ -113,6 +123,10 @@ COMPARISONS = {
     "functions-or-servers": lambda functions, servers: 2.5 < metric(servers, "cost_per_h") / metric(functions, "cost_per_h") < 3.5,
     "account-limit": lambda shared, reserved: 600 < metric(shared, "orders_refused") < 900 and metric(reserved, "orders_refused") == 0,
     "half-open": lambda table, cookies: not table["served"] and cookies["served"],
+    "autoscaling": lambda high, low: (high["operations"]["fail"] > 2 * low["operations"]["fail"]
+                                      and metric(high, "cost_per_h") < metric(low, "cost_per_h")),
+    "rolling-deploy": lambda abrupt, sleeps: 130 < abrupt["operations"]["fail"] < 190 and sleeps["operations"]["fail"] == 0,
+    "circuit-breaker": lambda breaker, timeout: 20 * breaker["operations"]["fail"] < timeout["operations"]["fail"],
     "three-layers": lambda each, lowest: metric(each, "retries") > 10 * metric(lowest, "retries"),
 }
 
