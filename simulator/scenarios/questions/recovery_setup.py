@@ -147,5 +147,5 @@ def cell_trial(trial: Trial, setup: Setup, load: float, length_s: float, is_miti
     steps = [(start_ns, kind, setup["slowdown"]), (start_ns + round(length_s * S), repair, 1.0)] if length_s else []
     usual = {action.target: action.params["factor"] for action in trial.actions}  # a variant of the guesses may slow it down for good
     actions = [Action(at_ns, step, node, {"factor": factor * usual.get(node, 1.0)} if step == "slower" else {})
-               for at_ns, step, factor in steps for node in edits.instances(edits.component(config, setup["component"]))]
+               for at_ns, step, factor in steps for node, role in config.instance_roles.items() if role == setup["component"]]
     return Trial(config, [*trial.actions, *actions], trial.seed, trial.slo, setup["start_s"] + length_s + setup["horizon_s"])

@@ -142,7 +142,7 @@ def lifetime_ns(state: State) -> Ints:
     return lifetime
 
 
-def presence(shares: Floats, unready: Floats) -> Floats:
+def presence(shares: Floats, unready: Floats | float) -> Floats:
     """[node]: the weight of an instance in its component's utilisation: the share of the time for which it was ready.
 
     shares: its utilisation over the whole time. An instance that works while it drains counts for as long as it does.
@@ -260,7 +260,7 @@ def _pool_shares(state: State, mean: Floats) -> Floats:
     return shares
 
 
-def component_utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools, unready: Floats) -> Floats:
+def component_utilisation(state: State, shares: Floats, queued: Floats, by_busiest: Bools, unready: Floats | float = 0.0) -> Floats:
     """By component: the mean over its instances that are not down, or the share of one that is overloaded. A database is as busy as its
     busiest instance, since only the leader takes writes. The state may be stacked by sample (sample_buffer.py)."""
     first = np.atleast_2d(state.components["first_node"])[0]

@@ -79,6 +79,7 @@ function Outcomes({ readings: { goodput }, reading: { served, failed, stalled, p
     throttled: (values) => t("Throttled at {component}", values), rejected: (values) => t("Rejected at {component}", values),
     dropped: (values) => t("Dropped at {component}", values), timeout: (values) => t("Timed out at {component}", values),
     error: (values) => t("Errors at {component}", values), down: (values) => t("{component} unavailable", values),
+    circuit_open: (values) => t("Circuit breaker open for {component}", values),
   };
   const failures = failed > 0 && Math.abs(failed - goodput.failed) < 1e-9 * failed
     ? goodput.reasons.map(({ reason, component, rate }, place) => ({ title: component ? titles[reason]({ component }) : t("Failed"), value: rate, tone: place % 2 ? "failed-2" : "failed" }))

@@ -102,6 +102,7 @@ function slowed({ components }) {
 function origin(context, { goodput: { reasons: [main] } }) {
   if (!main?.component) return originByCounters(context);
   if (main.reason === "timeout") return cause(t("calls to {component} time out", main));
+  if (main.reason === "circuit_open") return cause(t("the circuit breaker for {component} is open", main));
   if (main.reason === "throttled") return cause(t("{component} is throttling calls", main));
   return cause(main.reason === "rejected" ? t("{component} is rejecting calls", main) : t("calls fail at {component}", main));
 }
