@@ -9,7 +9,7 @@
 //   goodput: {offered, served, failed, share, p99_ms,          real users only; offered = served + failed: the requests that ended
 //     sent,                    the requests that began; more than `offered` while a queue grows. `share` is 0 while all of them hang
 //     requests: [{name, served, failed}],                      by request type
-//     reasons: [{reason: "throttled" | "rejected" | "dropped" | "timeout" | "error" | "down", component, rate}]}    largest first
+//     reasons: [{reason: "throttled" | "rejected" | "dropped" | "timeout" | "error" | "down" | "circuit_open", component, rate}]}    largest first
 //   cost_per_h,
 //   bottleneck: null | {component, resource, saturated, demand, capacity, queued_at: name | null},     mark it only if `saturated`
 //   components: Map(name -> {                                  in diagram order
