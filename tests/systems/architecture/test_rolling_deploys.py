@@ -89,11 +89,14 @@ def test_no_instance_starts_in_a_failed_zone():
 
 
 def test_sagas_of_a_killed_instance_are_finished_by_another():
+    """With a surge of all instances, no old name is reused, which would also restart its sagas."""
     config = shop()
-    config["parts"][4]["rollout"] = {"startup_s": 2, "grace_s": 0, "deregistration_s": 0}
+    config["parts"][4]["rollout"] = {"max_surge": 2, "startup_s": 2, "grace_s": 0, "deregistration_s": 0}
     config["parts"][6]["endpoints"][0]["steps"].append({"do": "pause", "time": constant(250)})
-    summary = go(built(config), 30, (3, "deploy", "orders-0"), (10, "rate", "", {"factor": 0})).summary()
-    assert summary["breaches"] == [] and "all_or_nothing" in summary["promises"]
+    seen = observed(config, 30, (0, "rate", "", {"factor": 4}), (3, "deploy", "orders-0"), (10, "rate", "", {"factor": 0}))
+    moved = [call for call in seen.calls if call.instance in ("orders-2", "orders-3") and call.sent_ns < 5 * S]
+    assert moved and not len(seen.run.unfinished("calls"))
+    assert seen.summary["breaches"] == [] and "all_or_nothing" in seen.summary["promises"]
 
 
 def test_deploy_needs_the_option():
