@@ -215,5 +215,5 @@ def _awaited_by_users(run: Run) -> Bools:
 def _request_labels(run: Run) -> list[str]:
     """A short name for each request type: its endpoint or else its component, or the full name if that is ambiguous."""
     asks = [ask for client in run.config.clients for ask in [(own.part, own.endpoint) for own in client.asks] or [(client.name, "")]]
-    uses = Counter(endpoint or part for part, endpoint in set(asks))
+    uses = Counter(endpoint or part for part, endpoint in dict.fromkeys(asks))
     return [endpoint or part if uses[endpoint or part] == 1 else f"{part}.{endpoint}".rstrip(".") for part, endpoint in asks]
