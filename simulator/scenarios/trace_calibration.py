@@ -3,6 +3,7 @@
 import json
 from collections.abc import Callable, Mapping
 from hashlib import sha256
+from math import ceil
 from typing import Annotated, Literal
 
 from pydantic import Field
@@ -90,7 +91,7 @@ class TraceCalibration(Part):
         checked = sum(entry.requests for entry in self.entries if "p99" in entry.errors)
         if verdict == "good" and checked < _MIN_CHECKED_SHARE * self.requests:
             verdict = "few"
-        return verdict, Phrase(_SENTENCES[verdict], error=f"{100 * error:,.0f}", figure=figure, name=name, needed=REQUESTS_FOR_P99,
+        return verdict, Phrase(_SENTENCES[verdict], error=f"{max(1, ceil(100 * error)):,}", figure=figure, name=name, needed=REQUESTS_FOR_P99,
                                requests=f"{self.requests:,}")
 
 

@@ -181,7 +181,8 @@ TRACE_REFUSALS = {
     "long step": (lambda: [span(1, duration=4 * 10**9)], "takes more than an hour on average"),
     "rate": (lambda: [span(1, trace=at, start=at % 2) for at in range(1, 30)], "10,000,000 requests per second"),
     "instances": (lambda: [span(1, trace=at, start=at, duration=10**9) for at in range(1, 30)], "1,000 instances"),
-    "queues": (lambda: [span(1)] + [span(at + 2, 1, f"s{at % 2}", name=word(at), kind="CONSUMER") for at in range(120)], "100 components"),
+    "queues": (lambda: [span(1), span(2, 1, kind="PRODUCER", tags={"messaging.system": "kafka"})] + [
+        span(at + 3, 2, f"s{at % 2}", name=word(at), kind="CONSUMER") for at in range(120)], "100 components"),
     "spans without a time": (lambda: {"scopeSpans": [{"spans": [{"name": "a"}] * 100_001}]}, "100,000 spans"),
     "parallel calls": (lambda: [span(1, duration=10**6)] + [
         span(at + 2, 1, f"s{at // 64 % 2}", at // 64 * 20, name=word(at // 64)) for at in range(64 * 160)], "10,000 calls"),
@@ -205,7 +206,7 @@ def test_equal_network_times_give_a_constant_delay():
         spans = [record for at in range(1, 8) for record in (
             span(1, trace=at, duration=100 + network, kind="CLIENT"), span(2, 1, "cart", 0, 100, trace=at, kind="SERVER"))]
         delay = imported(json.dumps(spans), "t.json")[0]["config"]["links"][1]["delay"]
-        assert delay["minimum_ms"] == pytest.approx(network / 2000) and 0 <= delay["mean_ms"] < 1e-12
+        assert delay == {"law": "constant", "delay_ms": pytest.approx(network / 2000)}
 
 
 def test_json_at_recursion_limit_raises_only_validation_error():

@@ -18,7 +18,7 @@ import { Guard } from "../controls/error_boundary.js";
 import { LazyModule } from "../controls/lazy.js";
 import { ReadingNote } from "../recordings/reading_note.js";
 
-const Calibration = new LazyModule(() => import("../systems/architecture/calibration.js")).component("Calibration");
+const Calibration = new LazyModule(() => import("../results/trace_calibration.js")).component("Calibration");
 
 const POLL_MS = 1000;
 const PATIENCE_MS = 8000;

@@ -29,8 +29,10 @@ export class ImportState {
       throw error;
     }
     if (found.format === PROXY_CONFIG) await this.readConfig({ file, scenario: this.config.peek()?.scenario ?? "" }, tools);
-    else if (found.send_to) return (await upload(found.send_to, formData({ ...this.facts.peek(), file }), tools)).url;
-    else {
+    else if (found.send_to) {
+      const facts = found.format === "traces" ? this.facts.peek() : {};
+      return (await upload(found.send_to, formData({ ...facts, file }), tools)).url;
+    } else {
       this.log.value = { file, look: found, settings: {} };
       if (this.config.peek()?.scenario) await this.readConfig({ ...this.config.peek(), scenario: "" }, tools);
     }
