@@ -91,8 +91,8 @@ class TraceCalibration(Part):
         checked = sum(entry.requests for entry in self.entries if "p99" in entry.errors)
         if verdict == "good" and checked < _MIN_CHECKED_SHARE * self.requests:
             verdict = "few"
-        return verdict, Phrase(_SENTENCES[verdict], error=f"{max(1, ceil(100 * error)):,}", figure=figure, name=name, needed=REQUESTS_FOR_P99,
-                               requests=f"{self.requests:,}")
+        return verdict, Phrase(_SENTENCES[verdict], error=f"{max(1, ceil(100 * error)):,}", figure=figure, name=name,
+                               needed=REQUESTS_FOR_P99, requests=f"{self.requests:,}")
 
 
 def fingerprint(config: object) -> str:
