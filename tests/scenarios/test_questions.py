@@ -129,6 +129,14 @@ def test_an_autoscaled_service_gets_the_number_as_its_minimum():
     assert (scaling["min_instances"], scaling["max_instances"]) == (3, 3)
 
 
+def test_an_autoscaled_service_is_measured_after_it_has_scaled_out():
+    raw = single(500, options={"autoscaling": {"min_instances": 1, "max_instances": 12, "target_utilisation": 0.8}, "price": 1},
+                 objective={"below_ms": 1000})
+    found = answer(raw, "capacity")
+    assert found["result"]["value"] == pytest.approx(1150, rel=0.06) and found["cases"][0]["cost_per_h"] == pytest.approx(7)  # 5 cores / 0.8
+    assert answer(raw, "down", "api")["cases"][-1]["errors"] == 1
+
+
 @pytest.mark.parametrize("rate", [5, 300])
 def test_capacity_is_the_load_at_which_mm1_reaches_the_slo(rate):
     found = answer(single(rate, objective={"below_ms": 100}), "capacity")

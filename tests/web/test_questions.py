@@ -81,7 +81,8 @@ def test_a_cell_of_a_map_opens_a_run_that_shows_the_same(visitor, small_map):
     assert (changed["config"]["links"][0]["budget"], changed["positions"], changed["actions"]) == (10, storm()["positions"], [])
     table = list(csv.DictReader(io.StringIO(visitor.get(f"{url}results.csv").content.decode())))
     assert len(table) == 2 * len(found["loads"]) * 4
-    assert [line["state"] for line in table if (float(line["load_per_s"]), float(line["disturbance_s"])) == (70, 5)] == ["never", "recovers"]
+    lines = [line for line in table if (float(line["load_per_s"]), float(line["disturbance_s"])) == (70, 5)]
+    assert [line["state"] for line in lines] == ["never", "recovers"]
     assert post(visitor, f"{url}run/", {"load": 71, "length_s": 5}).status_code == 400
 
 
@@ -99,6 +100,7 @@ def test_a_question_is_an_experiment_for_lists_limits_and_access(visitor, client
     assert post(stranger, "/api/questions/", {"like": second["id"], "question": "recovery"}).status_code == 404
     visitor.patch(f"/api/experiments/{second['id']}/", {"visibility": "unlisted"}, content_type="application/json")
     assert stranger.get(url).json()["mine"] is False
+    post(visitor, f"/api/experiments/{second['id']}/cancel/", {})
     assert visitor.delete(f"/api/experiments/{second['id']}/").status_code == 204
 
 

@@ -80,7 +80,7 @@ class Tested(NamedTuple):
 
 def tested(lab: Lab, trial: Trial) -> Tested:
     """Run a trial."""
-    trial = lab.applicable(lab.timed(trial))
+    trial = lab.applicable(lab.timed(lab.scaled_out(trial)))
     return Tested(trial, lab.measure(trial))
 
 

@@ -1,7 +1,8 @@
 """Changed copies of a diagram. They are validated when a trial is run."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from math import ceil
 
 from pydantic import JsonValue
 
@@ -87,6 +88,16 @@ def _longer_pauses(value: JsonValue, factor: float) -> JsonValue:
     if value.get("do") == "pause" and isinstance(time := value["time"], dict):
         return value | {"time": {key: ms * factor if key in TIMES and isinstance(ms, int | float) else ms for key, ms in time.items()}}
     return {key: _longer_pauses(item, factor) for key, item in value.items()}
+
+
+def at_equilibrium(config: Config, busy_cores: Mapping[str, float], actions: Iterable[Action] = ()) -> Config:
+    """`config` in which each autoscaled service starts with the instances that its autoscaler keeps for so many busy cores."""
+    for part in config.parts:
+        if part.kind == "service" and (scaling := part.autoscaling):
+            wanted = ceil(busy_cores[part.name] / (scaling.cpu_request or part.cores) / scaling.target_utilisation)
+            count = min(scaling.max_instances, max(scaling.min_instances, wanted))
+            config = edited(config, part.name, instances=max(count, fewest_instances(part.name, actions)))
+    return config
 
 
 def autoscales(config: Config) -> bool:

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import reduce
 
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Phrase
@@ -69,7 +70,8 @@ def varied(trial: Trial, guesses: list[Guess], variant: int) -> Trial:
 def range_sentence(guesses: list[Guess], results: Mapping[int, Result] | None) -> Phrase:
     """Names the guesses and gives the result of each variant, or says that all agree. `results` is None while some are missing."""
     kinds = list(dict.fromkeys(KINDS[option] for _name, option in guesses))
-    names = listed([Phrase(TEXTS[kind][0], names=listed([name for name, option in guesses if KINDS[option] == kind])) for kind in kinds], 5)
+    groups = [Phrase(TEXTS[kind][0], names=listed([name for name, option in guesses if KINDS[option] == kind])) for kind in kinds]
+    names = reduce(lambda first, second: Phrase(N_("{first}; {second}"), first=first, second=second), groups)
     if results is None or len(results) == 1:
         return Phrase(N_("The answer may depend on guessed values: {guesses}."), guesses=names)
     changes = {variant: listed([Phrase(TEXTS[kind][variant]) for kind in kinds], 5) for variant in results if variant != AS_DRAWN}

@@ -36,7 +36,7 @@ class Setup(TypedDict):
 
     disturbance: "slower" by the factor `slowdown`, "pause" or "crash". capacity: None if no tested load saturated the system.
     rates: the mean rate of each client whose load varies. requests_per_load: requests per second for each unit of load.
-    error_share: of the requests that fail at a load that is sustained.
+    error_share: of the requests that fail at a load that is sustained. busy_cores_per_load: of each autoscaled service.
     """
 
     component: str
@@ -56,6 +56,7 @@ class Setup(TypedDict):
     rates: dict[str, float]
     requests_per_load: float
     error_share: float
+    busy_cores_per_load: dict[str, float]
 
 
 def steady(config: Config, rates: dict[str, float]) -> Config:
@@ -107,7 +108,8 @@ def set_up(lab: Lab, trial: Trial, component: str, mitigation: str) -> Setup:
         load=load, unit=unit, capacity=significant(capacity, 2) if found.failed else None, loads=loads,
         lengths_s=[length * time_unit_s for length in LENGTHS[lengths]], time_unit_s=time_unit_s, start_s=ceil(start_s), seeds=seeds,
         horizon_s=round_up(min(3600, max(200 * time_unit_s, 2 * TREND_REQUESTS / (TOP * capacity * requests_per_load))), LOAD_STEPS),
-        rates=rates, requests_per_load=requests_per_load, error_share=busy.errors)
+        rates=rates, requests_per_load=requests_per_load, error_share=busy.errors,
+        busy_cores_per_load={name: cores / (load * found.factor) for name, cores in lab.busy_cores(found.passed.trial).items()})
 
 
 def _disturbance(busy: Tested, component: str, own_load: float) -> tuple[str, float]:
@@ -140,6 +142,7 @@ def _grid(load: float, top: float, unit: str, cell_events_per_load: float) -> tu
 def cell_trial(trial: Trial, setup: Setup, load: float, length_s: float, is_mitigated: bool) -> Trial:
     """The trial of one cell, up to the horizon. With a length of 0 there is no disturbance."""
     config = edits.with_load(steady(trial.config, setup["rates"]), load / setup["load"])
+    config = edits.at_equilibrium(config, {name: cores * load for name, cores in setup["busy_cores_per_load"].items()})
     if is_mitigated:
         config = mitigations.mitigated(config, setup["mitigation"], setup["limits"])
     kind, start_ns = setup["disturbance"], round(setup["start_s"] * S)

@@ -30,7 +30,7 @@ REQUESTS, MAX_EVENTS = 20_000, 1_000_000
 """A trial under steady load measures this many requests, or fewer if they cause more events than that."""
 MIN_SPAN_S, MAX_SPAN_S = 3, 3600
 SAMPLES = 64
-AUTOSCALING_WARM_UP_S = 90
+AUTOSCALING_WARM_UP_S = 30
 STEADY = ("poisson", "deterministic", "closed")
 LIGHT_LOADS = (0.1, 0.01, 0.001)
 SLO_MARGIN, MIN_SLO_MS = 5, 100
@@ -154,6 +154,24 @@ class Lab:
             raise Mistake("actions", Phrase("{field}: {said}", field="actions", said=said)) from None
         finally:
             self.count(probe)
+
+    def busy_cores(self, trial: Trial) -> dict[str, float]:
+        """The cores that each autoscaled service keeps busy if it has all the instances that it may have."""
+        config, names = trial.config, []
+        for part in trial.config.parts:
+            if part.kind == "service" and part.autoscaling:
+                config = edits.edited(config, part.name, instances=max(part.instances, part.autoscaling.max_instances), autoscaling=None)
+                names.append(part.name)
+        if not names:
+            return {}
+        usage = self.measure(self.applicable(self.timed(Trial(config, trial.actions, trial.seed), REQUESTS // 5))).usage
+        return {name: usage[name].cores.used for name in names}
+
+    def scaled_out(self, trial: Trial) -> Trial:
+        """`trial` after its autoscalers have settled, which under steady load can take longer than any warm-up."""
+        if not is_steady(trial.config):
+            return trial
+        return trial.with_config(edits.at_equilibrium(trial.config, self.busy_cores(trial), trial.actions))
 
     def default_slo(self, trial: Trial) -> Objective:
         """An SLO that the diagram meets comfortably under light load and without faults."""

@@ -44,7 +44,8 @@ def slower(lab: Lab, trial: Trial, name: str) -> Answer:
 
 def down(lab: Lab, trial: Trial, name: str) -> Answer:
     """The effect of losing all instances of a component, and of losing one if it has several."""
-    now, ids = tested(lab, trial), edits.instances(edits.component(trial.config, name))
+    now = tested(lab, trial)
+    trial, ids = trial.with_config(now.trial.config), edits.instances(edits.component(now.trial.config, name))
     crashed = {action.target for action in trial.actions if action.kind == "crash"}
     running = [node for node in ids if node not in crashed]
     if not running:  # it is down already, so the comparison is with the system before that

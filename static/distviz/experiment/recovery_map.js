@@ -32,7 +32,7 @@ export function placeText({ loads, lengths_s, unit }, { row, column }) {
 function cellText(cell, map) {
   if (!cell) return "…";
   if (cell.state === "recovers") return recoveryText(cell.recovery_s);
-  return { never: t("never"), unstable: t("unstable"), slow: `>\u00a0${seconds(map.horizon_s)}` }[cell.state];
+  return { never: t("never"), unstable: t("unstable"), slow: `> ${seconds(map.horizon_s)}` }[cell.state];
 }
 
 function cellClass(cell, map) {
