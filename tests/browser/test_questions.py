@@ -1,0 +1,56 @@
+"""The questions in the workbench's inspector, and the page of a recovery map."""
+
+import re
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.browser.conftest import run_id, wait_until_done
+from tests.browser.test_architecture_answers import posted
+from tests.scenarios.questions import shop, storm
+
+pytestmark = pytest.mark.proof
+COMPUTING_MS = 300_000
+
+
+def open_run(page: Page, document: dict) -> None:
+    page.goto("/")
+    run = posted(page, "/api/runs/", {"document": document})
+    wait_until_done(page, f"/api/runs/{run['id']}/")
+    page.goto(run["url"])
+
+
+def test_the_database_is_sized_in_the_inspector(page):
+    open_run(page, shop())
+    page.get_by_role("button", name="How much load can it take?").click()
+    expect(page.locator(".question-sentence")).to_contain_text("db saturates first", timeout=COMPUTING_MS)
+    page.locator('.diagram-card[data-part="db"]').click()
+    page.get_by_role("button", name="How many do I need?").click()
+    expect(page.locator(".question-sentence")).to_have_text("db needs 6 cores; it has 1.", timeout=COMPUTING_MS)
+    expect(page.locator(".question-assumptions")).to_contain_text("cache-0 is down")
+    before = run_id(page)
+    page.get_by_role("button", name="Use 6 cores").click()
+    expect(page).not_to_have_url(re.compile(before))
+    wait_until_done(page, f"/api/runs/{run_id(page)}/")
+    assert page.request.get(f"/api/runs/{run_id(page)}/summary/").json()["served"]
+
+
+def test_the_recovery_map_leads_to_a_run_and_to_the_cure(page):
+    open_run(page, storm())
+    page.get_by_role("button", name="Will it recover?").click()
+    expect(page.locator(".recovery-sentence")).to_contain_text("starts a retry storm", timeout=COMPUTING_MS)
+    expect(page.locator(".recovery-mitigated .recovery-tally")).to_have_text(re.compile(r"all \d+ recover"), timeout=COMPUTING_MS)
+    address = page.url
+    page.locator(".recovery-drawn button.own").focus()
+    page.keyboard.press("ArrowLeft")
+    expect(page.locator(".recovery-queue h2")).to_have_text("At 70 req/s, 3 s")
+    page.keyboard.press("Enter")
+    page.wait_for_url("**/runs/*/**")
+    assert not wait_until_done(page, f"/api/runs/{run_id(page)}/")["summary"]["stable"]
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.goto(address)
+    expect(page.locator(".recovery-drawn button.own")).to_have_text("never")
+    assert page.evaluate("document.documentElement.scrollWidth") <= 390
+    page.get_by_role("button", name="Add the retry budget to my diagram").click()
+    page.wait_for_url("**/runs/*/**")
+    assert page.request.get(f"/api/runs/{run_id(page)}/").json()["config"]["links"][0]["budget"] == 10
