@@ -133,7 +133,8 @@ def test_an_autoscaled_service_is_measured_after_it_has_scaled_out():
     raw = single(500, options={"autoscaling": {"min_instances": 1, "max_instances": 12, "target_utilisation": 0.8}, "price": 1},
                  objective={"below_ms": 1000})
     found = answer(raw, "capacity")
-    assert found["result"]["value"] == pytest.approx(1150, rel=0.06) and found["cases"][0]["cost_per_h"] == pytest.approx(7)  # 5 cores / 0.8
+    assert found["result"]["value"] == pytest.approx(1150, rel=0.06)
+    assert found["cases"][0]["cost_per_h"] == pytest.approx(7)  # 5 cores / 0.8
     assert answer(raw, "down", "api")["cases"][-1]["errors"] == 1
 
 
