@@ -160,8 +160,8 @@ def files(tmp_path, monkeypatch):
 def test_documented_commands_run(files):
     """Runs the commands that need no service. For the others, and those that use the reader's own code, only the arguments are parsed."""
     asked = [shlex.split(line) for line in lines(".venv/bin/python manage.py ")]
-    run = [words for words in asked if words[0] in ("simulate", "hunt", "judge") and not OWN.search(" ".join(words))]
-    assert {words[0] for words in run} == {"simulate", "hunt", "judge"}
+    run = [words for words in asked if words[0] in ("simulate", "import", "hunt", "judge") and not OWN.search(" ".join(words))]
+    assert {words[0] for words in run} == {"simulate", "import", "hunt", "judge"}
     for words in run:
         answer = StringIO()
         call_command(*words, stdout=answer)
@@ -210,7 +210,8 @@ def test_json_examples_are_valid():
     for text in (text for whole in TEXTS.values() for text in blocks(whole, "json")):
         (scenarios if "distviz-scenario" in text else challenges if "distviz-challenge" in text else mappings).append(text)
     assert [validate_solution(parse_challenge(text)) for text in challenges] == [None]
-    assert [parse(text).system for text in scenarios] == ["architecture", "raft"]
+    assert [parse(text).system for text in scenarios] == ["architecture", "architecture", "raft"]
+    assert all(part["answered"] for part in simulate(parse(scenarios[1]))["parts"])
     diagram = simulate(parse(scenarios[0]))
     assert (diagram["served"], diagram["objective"]["met"], diagram["breaches"]) == (True, True, [])
     assert not diagram.get("unused_link")

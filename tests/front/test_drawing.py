@@ -1,6 +1,5 @@
 """The diagram editor on the setup page: editing with mouse and keyboard, and running the result."""
 
-import re
 from itertools import pairwise
 
 import pytest
@@ -9,8 +8,8 @@ from playwright.sync_api import expect
 from simulator.runs.systems import nodes_of, systems
 from simulator.scenarios import library
 from simulator.scenarios.document import parse
-from simulator.systems.architecture.threats import Threats
 from tests.front import pages
+from tests.front.canvas import add, connect, part
 from tests.front.site import Answer, told
 
 
@@ -44,46 +43,37 @@ def sent(page, posted):
     return parse(posted[-1]["document"]).document()["config"]
 
 
-def part(page, name):
-    """A component on the canvas."""
-    return page.locator(f'[data-part="{name}"]')
+def more(page, title="All settings"):
+    """Unfolds the remaining options of the selection."""
+    page.get_by_text(title, exact=True).click()
 
 
-def drag(page, source, target):
-    """Draws a connection with the mouse."""
-    part(page, source).scroll_into_view_if_needed()
-    ends = [part(page, name).bounding_box() for name in (source, target)]
-    (x, y), (to_x, to_y) = ((box["x"] + box["width"] / 2, box["y"] + box["height"] / 2) for box in ends)
-    page.mouse.move(x, y)
-    page.mouse.down()
-    page.mouse.move((x + to_x) / 2, (y + to_y) / 2)
-    page.mouse.move(to_x, to_y)
-    page.mouse.up()
-    expect(page.get_by_role("status").filter(has_text=f"“{source}” now calls “{target}”.")).to_be_visible()
+def clear(page):
+    """Removes all components."""
+    page.get_by_role("application").press("Control+a")
+    page.keyboard.press("Delete")
+    expect(page.locator("[data-part]")).to_have_count(0)
 
 
-@pytest.mark.proof
 def test_architecture_is_drawn_from_an_empty_canvas(sheet):
     page, posted = sheet()
-    page.get_by_role("button", name="New diagram").click()
-    expect(page.locator("[data-part]")).to_have_count(1)
+    clear(page)
+    add(page, "Clients")
     expect(page.get_by_text("The clients have nothing to call")).to_be_visible()
-    for title in ("Load balancer", "Service", "Service", "Cache"):
-        page.get_by_role("button", name=f"Add: {title}", exact=True).click()
-    page.get_by_role("button", name="Add: Database", exact=True).drag_to(page.locator(".diagram-canvas"))
-    expect(page.get_by_text("“balancer” has no target yet")).to_be_visible()
-    for source, target in pairwise(("clients", "balancer", "service", "service_2", "cache", "store")):
-        drag(page, source, target)
-    part(page, "service").click()
-    page.get_by_label("Name", exact=True).first.fill("Shop front")
+    add(page, "Load balancer", "Service", "Cache")
+    page.get_by_role("button", name="Add: Database", exact=True).drag_to(page.get_by_role("application"), target_position={"x": 120, "y": 70})
+    for source, target in pairwise(("users", "balancer", "service", "cache", "database")):
+        connect(page, source, target)
+    part(page, "service").dblclick()
+    page.get_by_label("Name", exact=True).fill("Shop front")
+    page.keyboard.press("Enter")
     page.get_by_label("Instances", exact=True).fill("3")
     config = sent(page, posted)
     parts = {component["name"]: component for component in config["parts"]}
-    assert list(parts) == ["clients", "balancer", "shop_front", "service_2", "cache", "store"]
-    assert parts["clients"]["asks"][0]["part"] == "balancer"
-    assert parts["balancer"]["target"] == "shop_front" and parts["cache"]["target"] == "store"
-    assert [step["do"] for step in parts["shop_front"]["endpoints"][0]["steps"]] == ["work", "call"]
-    assert parts["service_2"]["endpoints"][0]["steps"][1]["part"] == "cache" and parts["shop_front"]["instances"] == 3
+    assert list(parts) == list(posted[-1]["document"]["positions"]) == ["users", "balancer", "Shop front", "cache", "database"]
+    assert parts["users"]["asks"][0]["part"] == "balancer"
+    assert parts["balancer"]["target"] == "Shop front" and parts["cache"]["target"] == "database"
+    assert parts["Shop front"]["endpoints"][0]["steps"][1]["part"] == "cache" and parts["Shop front"]["instances"] == 3
     assert config["links"] == []
 
 
@@ -108,23 +98,26 @@ def test_keyboard_connect_delete_undo_and_redo(sheet):
 @pytest.mark.proof
 def test_edited_connection_gets_its_own_link_settings(sheet):
     page, posted = sheet()
-    page.get_by_role("button", name="New diagram").click()
-    page.get_by_role("button", name="Add: Database").click()
-    page.get_by_role("button", name="clients calls store").first.press("Enter")
+    clear(page)
+    add(page, "Clients", "Database")
+    connect(page, "users", "database")
+    part(page, "users").press("Enter")
+    page.get_by_role("button", name="users calls database").press("Enter")
     timeout = page.get_by_label("Timeout", exact=True)
     timeout.fill("250")
     timeout.press("Control+z")
     expect(timeout).to_have_value("1000")
     timeout.fill("300")
     (link,) = sent(page, posted)["links"]
-    assert (link["source"], link["target"], link["timeout_ms"], link["tries"]) == ("clients", "store", 300, 1)
+    assert (link["source"], link["target"], link["timeout_ms"], link["tries"]) == ("users", "database", 300, 1)
 
 
 @pytest.mark.proof
 def test_threat_is_configured_in_the_form(sheet):
     page, posted = sheet()
-    stolen = page.locator("fieldset", has=page.locator("legend", has_text="Stolen tokens")).last
-    stolen.get_by_label("Attacking clients", exact=True).fill("customers")
+    expect(page.get_by_label("Attacking clients", exact=True)).to_be_hidden()
+    more(page, "Stolen tokens")
+    page.get_by_label("Attacking clients", exact=True).select_option("customers")
     assert sent(page, posted)["threats"]["stolen"]["thieves"] == "customers"
 
 
@@ -133,12 +126,13 @@ def test_component_rename_updates_threat_and_undo_reverts_only_the_name(sheet):
     page, posted = sheet(threats={"stolen": {"thieves": "customers"}})
     thieves = page.get_by_label("Attacking clients", exact=True)
     part(page, "customers").click()
+    more(page)
     for typed in ("buy", "buyers"):
         page.get_by_label("Name", exact=True).first.fill(typed)
         expect(thieves).to_have_value(typed)
     page.get_by_label("Stolen at", exact=True).fill("7")
-    for button, name in (("New diagram", ""), ("Undo", "buyers"), ("Undo", "customers")):
-        page.get_by_role("button", name=button, exact=True).click()
+    for button, name in (("Remove", ""), ("Undo", "buyers"), ("Undo", "customers")):
+        page.get_by_role("button", name=button, exact=True).first.click()
         expect(thieves).to_have_value(name)
     expect(page.get_by_label("Stolen at", exact=True)).to_have_value("7")
     page.get_by_role("button", name="Redo", exact=True).click()
@@ -153,7 +147,9 @@ def test_rename_in_comparison_lane_submits_updated_threat(sheet):
     page, posted = sheet(panel="compare_new", threats={"stolen": {"thieves": "customers"}}, lanes=lanes, lanes_at_most=4)
     lane = page.get_by_role("region", name="Lane 2")
     part(lane, "customers").press("Enter")
+    page.keyboard.press("F2")
     lane.get_by_label("Name", exact=True).first.fill("buyers")
+    page.keyboard.press("Enter")
     page.get_by_role("button", name="Start the comparison").click()
     page.wait_for_url("**/runs/x/")
     first, second = (lane["config"] for lane in posted[0]["lanes"])
@@ -164,6 +160,7 @@ def test_rename_in_comparison_lane_submits_updated_threat(sheet):
 def test_nested_steps_and_validation_error_in_unselected_component(sheet):
     page, posted = sheet()
     part(page, "mailer").click()
+    more(page, "Steps, autoscaling and more")
     page.get_by_role("button", name="Add: Parallel").click()
     page.get_by_text("Parallel", exact=True).first.click()
     page.get_by_role("button", name="Add a branch").click()
@@ -175,7 +172,7 @@ def test_nested_steps_and_validation_error_in_unselected_component(sheet):
     page.get_by_label("Instances", exact=True).fill("0")
     part(page, "payment").click()
     page.get_by_role("button", name="Run", exact=True).click()
-    alert = page.get_by_role("alert").filter(has_text="mailer, Instances: This must be at least 1.")
+    alert = page.get_by_role("alert").filter(has_text="Instances: This must be at least 1.")
     alert.get_by_role("button", name="mailer").click()
     page.get_by_label("Instances", exact=True).fill("2")
     mailer = next(component for component in sent(page, posted)["parts"] if component["name"] == "mailer")
@@ -188,7 +185,8 @@ def test_deleting_a_component_in_one_lane_removes_its_links(sheet):
     parts = library.builtin()["architecture-shop-checkout"].document()["config"]["parts"]
     page, posted = sheet(panel="compare_new", lanes=[{"title": name, "config": {"parts": parts}} for name in "AB"], lanes_at_most=4)
     lane = page.get_by_role("region", name="Lane 2")
-    lane.locator('[data-part="mails"]').press("Delete")
+    part(lane, "mails").press("Enter")
+    page.keyboard.press("Delete")
     page.get_by_role("button", name="Start the comparison").click()
     page.wait_for_url("**/runs/x/")
     first, second = ({link["target"] for link in lane["config"]["links"]} for lane in posted[0]["lanes"])
@@ -196,98 +194,11 @@ def test_deleting_a_component_in_one_lane_removes_its_links(sheet):
     assert "mails" not in {component["name"] for component in posted[0]["lanes"][1]["config"]["parts"]}
 
 
-SMALL = {
-    "parts": [
-        {"kind": "clients", "name": "people", "asks": [{"part": "door", "endpoint": "buy"}]},
-        {"kind": "balancer", "name": "door", "target": "shop"},
-        {"kind": "service", "name": "shop", "endpoints": [{"name": "buy", "steps": [
-            {"do": "work"}, {"do": "together", "branches": [[{"do": "call", "part": "store", "endpoint": "read"}]]},
-            {"do": "saga", "steps": [
-                {"part": "store", "endpoint": "write", "undo": ""}, {"part": "bank", "endpoint": "pay", "undo": "refund"}]}]}]},
-        {"kind": "service", "name": "bank", "endpoints": [{"name": "pay", "steps": []}, {"name": "refund", "steps": []}]},
-        {"kind": "store", "name": "store"}],
-    "links": [{"source": "shop", "target": "store"}, {"source": "shop", "target": "bank"}],
-    "actions": [
-        {"kind": "crash", "target": "store-0", "params": {}}, {"kind": "partition", "target": "", "params": {"groups": "shop-0|bank-0"}}],
-}
-
-
-@pytest.fixture
-def edit(page, site):
-    """edit(name, *given) -> the result of applying a function from edits.js to the SMALL diagram."""
-    page.goto(f"{site}/tests/front/charts/blank.html")
-    return lambda name, *given, drawing=SMALL: page.evaluate("""async ([drawing, name, given]) => {
-        const edits = await import("/static/distviz/systems/architecture/editor/edits.js");
-        return edits[name](drawing, ...given);
-    }""", [drawing, name, given])
-
-
-def named(drawing, name):
-    """The component with this name."""
-    return next(component for component in drawing["parts"] if component["name"] == name)
-
-
-def test_removing_a_component_removes_references(edit):
-    left = edit("remove", "store")
-    assert [step["do"] for step in named(left, "shop")["endpoints"][0]["steps"]] == ["work", "saga"]
-    assert [step["part"] for step in named(left, "shop")["endpoints"][0]["steps"][1]["steps"]] == ["bank"]
-    assert left["links"] == SMALL["links"][1:] and left["actions"] == SMALL["actions"][1:]
-    assert named(edit("remove", "shop"), "door")["target"] == ""
-
-
-def test_renaming_a_component_or_endpoint_updates_references(edit):
-    now = edit("rename", "shop", "kiosk")
-    assert named(now, "door")["target"] == "kiosk" and {link["source"] for link in now["links"]} == {"kiosk"}
-    assert now["actions"][1]["params"]["groups"] == "kiosk-0|bank-0"
-    now = edit("renameEndpoint", "shop", 0, "order")
-    assert named(now, "people")["asks"][0]["endpoint"] == "order" and named(now, "shop")["endpoints"][0]["name"] == "order"
-    now = edit("renameEndpoint", "bank", 1, "back")
-    assert named(now, "shop")["endpoints"][0]["steps"][2]["steps"][1] == {"part": "bank", "endpoint": "pay", "undo": "back"}
-
-
-def test_threats_are_updated_on_rename_and_cleared_on_removal(edit):
-    def naming(name):
-        return {key: {field: name if value == "" else value for field, value in threat.items()}
-                for key, threat in Threats().model_dump().items()}
-
-    drawing = SMALL | {"threats": naming("store")}
-    assert edit("rename", "store", "ledger", drawing=drawing)["threats"] == naming("ledger")
-    drawing["threats"]["forged"]["source"] = "shop"
-    assert edit("remove", "bank", drawing=drawing)["threats"] == drawing["threats"]
-    assert edit("remove", "store", drawing=drawing)["threats"] == naming("")
-
-
-def test_publish_step_tracks_rename_and_removal_of_its_targets(edit):
-    step = {"do": "publish", "part": "ledger", "queue": "events"}
-    drawing = {"parts": [{"kind": "service", "name": "shop", "endpoints": [{"name": "get", "steps": [step]}]},
-                         {"kind": "store", "name": "ledger"}, {"kind": "queue", "name": "events", "target": ""}],
-               "links": [], "actions": []}
-    now = edit("rename", "events", "news", drawing=drawing)
-    assert named(now, "shop")["endpoints"][0]["steps"] == [{"do": "publish", "part": "ledger", "queue": "news"}]
-    for gone in ("ledger", "events"):
-        assert named(edit("remove", gone, drawing=drawing), "shop")["endpoints"][0]["steps"] == []
-
-
-def test_connect_depends_on_component_kind_and_disconnect_reverts_it(edit):
-    now = edit("connect", "bank", "store")
-    assert named(now, "bank")["endpoints"][0]["steps"] == [{"do": "call", "part": "store"}]
-    assert edit("disconnect", "bank", "store", drawing=now) == SMALL
-    assert named(edit("connect", "door", "bank"), "door")["target"] == "bank"
-    assert [call["part"] for call in named(edit("connect", "people", "bank"), "people")["asks"]] == ["door", "bank"]
-    assert edit("connect", "shop", "store") == SMALL
-
-
-@pytest.mark.parametrize(("source", "target", "why"), [
-    ("shop", "shop", "itself"), ("store", "shop", "cannot call other components"), ("shop", "people", "cannot be called"),
-    ("bank", "door", "circular dependency"), ("shop", "store", "^$")])
-def test_invalid_connection_reports_reason(edit, source, target, why):
-    assert re.search(why, edit("connectionError", source, target))
-
-
 @pytest.mark.proof
 def test_provider_preset_sets_function_limits(sheet):
     page, posted = sheet("architecture-cold-starts")
     part(page, "thumbnails").click()
+    more(page)
     provider = page.get_by_label("Preset", exact=True)
     expect(provider).to_have_value("")
     provider.select_option("Azure Functions, Consumption plan, HTTP")

@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 
+from pydantic import ConfigDict
+
 from simulator.engine.words import N_
 from simulator.parts.options import Option, quantity
 from simulator.systems.architecture.diagram import Drawn
@@ -75,6 +77,7 @@ class Theft(Option, title=N_("Stolen tokens")):
 
 class Threats(Option, title=N_("Threats")):
     __doc__ = N_("Attacks on requests and responses, and their mitigations. Every mitigation adds overhead for legitimate users.")
+    model_config = ConfigDict(json_schema_extra={"input": "threats"})
 
     forged: Forgery = quantity(Forgery(), N_("Spoofed responses"))
     changed: Alteration = quantity(Alteration(), N_("Message tampering"))

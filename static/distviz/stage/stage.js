@@ -180,7 +180,7 @@ function experimentOf({ system, lanes, readOnly }) {
 function Tools({ desk, acting, inspecting }) {
   const hunt = desk.scenario?.hunt_url;
   const experiment = experimentOf(desk);
-  const tool = (name, label, hint, press, pressed) => html`<button type="button" class="button quiet icon" aria-label=${label} title=${hint ? `${label} (${hint})` : label}
+  const tool = (name, label, hint, press, pressed) => html`<button type="button" class="button quiet icon" data-tool=${name} aria-label=${label} title=${hint ? `${label} (${hint})` : label}
     aria-pressed=${pressed} onClick=${press}>${icon(name)}</button>`;
   const [other] = alternatives(desk);
   const lone = desk.lanes.value.length === 1;

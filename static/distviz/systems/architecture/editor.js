@@ -9,6 +9,7 @@ import { pressKey, transfer } from "./editor/keys.js";
 import { Editor } from "./editor/model.js";
 import { PanelHead, Settings, subjectOf } from "./editor/panel.js";
 import { Surface } from "./editor/surface.js";
+import { Threats } from "./editor/threats.js";
 
 /** `path`: the form path of the components; the links are its sibling. */
 function DiagramEditor({ form, node, path }) {
@@ -25,7 +26,7 @@ function DiagramEditor({ form, node, path }) {
   return html`<div role="group" class="group wide diagram-editor" data-path=${path} aria-labelledby="${idOf(path)}-title" ref=${root} onKeyDown=${(event) => pressKey(editor, event)}>
     <div class="group-head"><h2 id="${idOf(path)}-title">${node.title}</h2></div>
     <${Errors} editor=${editor} />
-    <p class="diagram-status" role="status">${hint?.text ?? t("Drag a card to move it, or its + to connect it. Select a card or an arrow to edit it.")}</p>
+    <p class="diagram-status" role="status">${hint?.text ?? t("Drag a card to move it, or its + to connect it. You can also edit the diagram while it runs.")}</p>
     <div data-path=${editor.paths.links}><${Surface} key=${path} editor=${editor} /></div>
     ${subject && html`<div class="diagram-panel" role="group" aria-label=${subject.title}>
       <${PanelHead} editor=${editor} subject=${subject} /><${Settings} editor=${editor} subject=${subject} /></div>`}
@@ -41,4 +42,4 @@ function Errors({ editor }) {
 }
 
 /** Form controls, by the `input` of an option in the JSON Schema; see setup/schema_form.js. */
-export const inputs = { drawing: DiagramEditor };
+export const inputs = { drawing: DiagramEditor, threats: Threats };

@@ -13,9 +13,10 @@ import { hasError } from "./errors.js";
 import { NameField } from "./name_field.js";
 import { Toggle } from "./setting.js";
 import { AddButton, Calls, Steps } from "./steps.js";
+import { Threats } from "./threats.js";
 
 /** Options that have fields of their own, or are edited on the canvas. */
-const DEDICATED_FIELDS = ["name", "source", "target", "routes", "endpoint", "asks", "endpoints", "steps", "instances", "guessed", "parts", "links"];
+const DEDICATED_FIELDS = ["name", "source", "target", "routes", "endpoint", "asks", "endpoints", "steps", "instances", "guessed", "parts", "links", "threats"];
 
 /** `form`, `path`: from `componentForm`. `node`: the schema of the component. */
 export function ComponentOptions({ editor, form, node, path }) {
@@ -46,7 +47,9 @@ export function LinkOptions({ form, node, path }) {
 
 /** The SLO, and the options of an architecture outside its diagram. */
 export function SystemOptions({ form }) {
-  return html`<div class="diagram-options"><${ObjectiveFields} form=${form} /><${Remaining} form=${form} node=${form.root} path="config" /></div>`;
+  return html`<div class="diagram-options"><${ObjectiveFields} form=${form} />
+    <${Threats} form=${form} node=${unwrap(form.root.properties.threats, form.root).node} path="config.threats" Options=${Options} />
+    <${Remaining} form=${form} node=${form.root} path="config" /></div>`;
 }
 
 /** The options without a dedicated field. A group that is off by default has a switch. */

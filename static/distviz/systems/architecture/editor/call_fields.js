@@ -24,7 +24,7 @@ export function CallFields({ form, node, path, parts, caller }) {
 }
 
 /** A select of names. A value that no longer exists is still listed. */
-function Choice({ form, node, path, value, choices, none, take = (name) => form.set(path, name) }) {
+export function Choice({ form, node, path, value, choices, none, take = (name) => form.set(path, name) }) {
   const names = value && !choices.includes(value) ? [value, ...choices] : choices;
   return html`<${Field} form=${form} node=${node} path=${path} value=${value}>
     <select class="select" id=${idOf(path)} value=${value} onChange=${(event) => take(event.target.value)}>

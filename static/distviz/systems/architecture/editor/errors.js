@@ -9,11 +9,13 @@ const SEPARATORS = /->|[,|]/; // of links and partitions, in the targets of acti
 export function diagramErrors({ form, paths, node }) {
   const refused = [...form.refused.value].map(([path, sentence]) => ({ path, sentence }));
   const below = (path, list) => (path.startsWith(`${list}.`) ? path.slice(list.length + 1).split(".") : []);
+  const titleOf = (schema, value, keys) => (keys.length ? schemaAt(schema, form.root, value, keys)?.node.title : "");
   return [...refused, ...(form.tried.value ? form.problems() : [])].map((error) => {
     const [index, ...keys] = below(error.path, paths.parts);
     const [component, link] = [form.get(paths.parts)[index], form.get(paths.links)[below(error.path, paths.links)[0]]];
-    if (component) return { ...error, selection: { components: [component.name] }, title: keys.length ? schemaAt(node.items, form.root, component, keys)?.node.title : "" };
-    return { ...error, selection: link ? { arrow: [link.source, link.target] } : null };
+    if (component) return { ...error, selection: { components: [component.name] }, title: titleOf(node.items, component, keys) };
+    if (link) return { ...error, selection: { arrow: [link.source, link.target] }, title: titleOf(form.root.properties.links.items, link, below(error.path, paths.links).slice(1)) };
+    return { ...error, selection: null, title: titleOf(form.root, form.get("config"), below(error.path, "config")) };
   });
 }
 
@@ -26,7 +28,7 @@ export function errorsByComponent(editor) {
 /** The sentence of an error, after the title of its field. */
 export function errorText({ path, sentence, title }) {
   const text = sentence.replace(`${path}: `, "");
-  return title ? t("{title}: {lane}", { title, lane: text }) : text;
+  return title ? t("{field}: {error}", { field: title, error: text }) : text;
 }
 
 /** {node, nullable} of the option that `keys` lead to from `value`, or null if there is no such option. */

@@ -1,8 +1,9 @@
 // The scenario documents of the workbench: the draft that is edited, and the part of it that runs.
 
-import { complete } from "../../../lib/schema.js";
+import { complete, same } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
 import { runnable } from "../editor/completeness.js";
+import { rename } from "../editor/edits.js";
 
 const DURATION_S = 60;
 /** Fields that describe one particular setup, and would be wrong after an edit. */
@@ -44,6 +45,14 @@ export function positionsOf({ parts, positions }) {
 /** The fields that decide the results. */
 export function setupOf({ config, actions, seed, duration_s, warm_up_s, objective }, schema) {
   return { config: complete(schema, schema, config), actions, seed, duration_s, warm_up_s, objective: objective ?? null };
+}
+
+/** Whether two runs have the same setup under other names. Names seed the random streams, so their results still differ a little. */
+export function differOnlyInNames(...runs) {
+  return same(...runs.map(({ config, actions, journal, seed }) => {
+    const diagram = config.parts.reduce((renamed, { name }, index) => rename(renamed, name, `\n${index}`), { ...config, actions: [...actions, ...journal] });
+    return { ...config, ...diagram, seed };
+  }));
 }
 
 /** Keeps a draft in this browser, so that components that cannot run yet survive a reload. `id`: of the run on the stage, or null. */

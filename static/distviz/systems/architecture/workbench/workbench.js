@@ -1,15 +1,15 @@
 // Connects the diagram editor to the stage: the draft follows the run on the stage, and an edit of the draft starts a new run.
 
 import { computed, effect, signal } from "../../../lib/html.js";
-import { problems, same } from "../../../lib/schema.js";
+import { complete, problems, same } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
 import { FormState } from "../../../setup/form_state.js";
 import { sloProblems } from "../../../setup/objective.js";
-import { frameProblems } from "../../../setup/scenario_document.js";
+import { frameProblems, whole } from "../../../setup/scenario_document.js";
 import { withExplicitRequests } from "../editor/calls.js";
 import { editCommands, pressKey, transfer } from "../editor/keys.js";
 import { Editor } from "../editor/model.js";
-import { documentOf, keepDraft, keptDraft, runnableDocument, setupOf } from "./documents.js";
+import { differOnlyInNames, documentOf, keepDraft, keptDraft, runnableDocument, setupOf } from "./documents.js";
 import { Runner } from "./runner.js";
 
 /** How long an edit of a field waits for the next keystroke. */
@@ -50,7 +50,7 @@ export class Workbench {
   }
 
   #documentOf(run) {
-    const document = documentOf(run, this.context.trial.document);
+    const document = whole(documentOf(run, this.context.trial.document), this.desk.system);
     return { ...document, config: { ...document.config, parts: withExplicitRequests(document.config.parts) } };
   }
 
@@ -86,7 +86,8 @@ export class Workbench {
     const lanes = before.id ? [{ title: t("Before the edit"), config: before.config }, { title: t("After the edit"), config: run.config }] : [];
     const scenario = desk.scenario && !desk.scenario.builtin ? { text: desk.scenario.text } : null;
     this.#use(run, { trial: { scenario: null, document, lanes, suggested: true }, scenario, beats: [], edited: true });
-    if (before.state === "done" && before.summary) this.baseline.value = before;
+    if (differOnlyInNames(before, run)) this.baseline.value = null;
+    else if (before.state === "done" && before.summary) this.baseline.value = before;
     if (before.id) return;
     desk.setSpeed(1);
     if (!matchMedia("(prefers-reduced-motion: reduce)").matches) desk.play();
@@ -139,8 +140,9 @@ export class Workbench {
   }
 
   /** Replaces the configuration that runs, as an edit. Components that cannot run yet stay on the canvas. */
-  applyConfig(config) {
+  applyConfig(given) {
     const { editor } = this;
+    const config = complete(this.desk.system.schema, this.desk.system.schema, given); // the server leaves out some defaults
     const others = editor.diagram.peek().parts.filter(({ name }) => !this.running.peek().config.parts.some((component) => component.name === name));
     editor.history.change({ config: { ...config, parts: [...config.parts, ...others] } }, editor.selection.peek());
   }

@@ -1,0 +1,184 @@
+"""The workbench in the running product: draw a system, break it, size it, and find it again."""
+
+import json
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
+from tests.front.canvas import add, connect, drag, middle, part
+from tests.importers.traces.written import Piece, numbered, otlp
+
+pytestmark = pytest.mark.proof
+
+COMPOSE = """services:
+  web: {image: shop, ports: ["80:80"], depends_on: [db]}
+  db: {image: postgres}
+"""
+
+
+def status(page):
+    return page.get_by_role("group", name="Current status")
+
+
+def saved(page) -> dict:
+    """The run on the stage, once it is that of the diagram and has finished."""
+    expect(page.get_by_text("· saved")).to_be_attached()
+    return wait_until_done(page, f"/api/runs/{run_id(page)}/")
+
+
+def edited(page, edit) -> dict:
+    """The run that `edit` leads to."""
+    before = run_id(page)
+    edit()
+    page.wait_for_url(lambda url: before not in url)
+    return saved(page)
+
+
+def web_shop(page) -> dict:
+    page.goto("/draw/")
+    page.get_by_role("button", name="Web shop").click()
+    return saved(page)
+
+
+def names(run) -> list[str]:
+    return [component["name"] for component in run["config"]["parts"]]
+
+
+def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
+    page.add_init_script("addEventListener('pointerdown', () => sessionStorage.gestures = Number(sessionStorage.gestures ?? 0) + 1, true)")
+    page.goto("/")
+    page.get_by_role("link", name="Draw your system").click()
+    page.wait_for_url("**/draw/")
+    add(page, "Clients", "Load balancer", "Service", "Service", "Cache", "Database")
+    connect(page, "users", "balancer")
+    for service in ("service", "service 2"):
+        for source, target in (("balancer", service), (service, "cache"), (service, "database")):
+            connect(page, source, target)
+    run = saved(page)
+    assert int(page.evaluate("sessionStorage.gestures")) == 14  # of at most 16
+    assert run["summary"]["served"] and all(component["answered"] for component in run["summary"]["parts"][1:])
+    expect(status(page)).to_contain_text("Healthy")
+
+    seek(page, 10)
+    part(page, "cache").click()
+    edited(page, page.get_by_role("button", name="Crash it").click)
+    seek(page, 40)
+    expect(status(page)).to_contain_text("The bottleneck is database")
+
+    status(page).get_by_role("button", name="Size database for this load").click()
+    cured = edited(page, page.locator(".question-reply").get_by_role("button").first.click)
+    database = cured["config"]["parts"][-1]
+    assert database["instances"] * database["cores"] > 400 * 0.012  # the offered load, in cores
+    assert cured["summary"]["served"] and [action["target"] for action in cured["actions"]] == ["cache-0"]
+    expect(page.get_by_role("group", name="Effect of the edit")).to_contain_text(re.compile(r"errors \d+\s% → 0(\.\d)?\s%cost per hour .* →"))
+
+
+def test_positions_names_and_unfinished_components_survive_a_reload_without_a_rerun(page):
+    web_shop(page)
+    part(page, "checkout").dblclick()
+    run = edited(page, lambda: page.keyboard.type("结账 <b>API</b>\n"))
+    assert "结账 <b>API</b>" in names(run)
+    x, y = middle(part(page, "cache"))
+    with page.expect_response("**/layout/"):
+        drag(page, (x, y), (x - 40, y - 80))
+    with page.expect_response("**/layout/"):
+        add(page, "Gateway")
+    moved = saved(page)
+    assert moved["id"] == run["id"] and "gateway" not in names(moved)
+    assert [now - before for before, now in zip(run["positions"]["cache"], moved["positions"]["cache"], strict=True)] == [-40, -80]
+    page.reload()
+    expect(part(page, "gateway")).to_be_visible()
+    assert middle(part(page, "cache"))[1] < middle(part(page, "catalogue"))[1] and run_id(page) == run["id"]
+
+
+def test_multi_select_copy_paste_undo_and_zoom(page):
+    before = web_shop(page)
+    first, last = (part(page, name).bounding_box() for name in ("cache", "database"))
+    drag(page, (first["x"] + first["width"] + 12, first["y"] - 12), (last["x"] + 40, last["y"] + 40))
+    expect(page.locator("[data-part][aria-pressed=true]")).to_have_count(2)
+    part(page, "catalogue").click(modifiers=["Shift"])
+    page.keyboard.press("Control+c")
+    run = edited(page, lambda: page.keyboard.press("Control+v"))
+    copy = next(component for component in run["config"]["parts"] if component["name"] == "catalogue 2")
+    assert (copy["endpoints"][0]["steps"][1]["part"], copy["endpoints"][0]["steps"][1]["cache"]) == ("database 2", "cache 2")
+    assert edited(page, lambda: page.keyboard.press("Control+z"))["digest"] == before["digest"]
+    assert page.request.get(f"/api/runs/{run['id']}/").status == 404  # runs between edits do not pile up
+    width = part(page, "cache").bounding_box()["width"]
+    page.get_by_role("button", name="Zoom out of the diagram").click()
+    expect(part(page, "cache")).to_have_css("width", re.compile(rf"^{int(width / 1.25)}"))
+
+
+def test_the_keyboard_alone_draws_a_running_system(page):
+    page.goto("/draw/")
+    for title in ("Clients", "Service"):
+        page.get_by_role("button", name=f"Add: {title}", exact=True).press("Enter")
+    part(page, "users").press("Enter")
+    for key in ("a", "Tab", "Enter"):
+        page.keyboard.press(key)
+    run = saved(page)
+    with page.expect_response("**/layout/"):
+        page.keyboard.press("ArrowDown")
+    assert saved(page)["positions"]["service"][1] == run["positions"]["service"][1] + 16
+    crashed = edited(page, lambda: page.keyboard.press("c"))
+    assert [action["target"] for action in crashed["journal"]] == ["service-0"]
+
+
+def test_an_error_points_at_its_component_and_the_last_run_stays(page):
+    run = web_shop(page)
+    part(page, "checkout").click()
+    page.get_by_label("Cores each", exact=True).fill("0")
+    part(page, "cache").click()
+    alert = page.get_by_role("alert")
+    expect(alert).to_contain_text("Not running: check checkout. Cores: This must be at least 1.")
+    alert.get_by_role("button", name="Show settings").click()
+    assert run_id(page) == run["id"]
+    edited(page, lambda: page.get_by_label("Cores each", exact=True).fill("4"))
+    expect(alert).to_have_count(0)
+
+
+def test_a_built_in_scenario_opens_unchanged_and_loses_its_story_with_an_edit(page):
+    first = run_scenario(page, "Microservice shop: checkout as a saga")
+    story = page.get_by_role("region", name="What is happening")
+    part(page, "orders").click()
+    expect(story).to_be_visible()
+    assert run_id(page) == first
+    run = edited(page, page.get_by_role("button", name="Increase: Instances").click)
+    expect(story).to_have_count(0)
+    assert [action["kind"] for action in run["actions"]] == ["crash", "restart"]
+    page.go_back()
+    expect(story).to_be_visible()
+    expect(page.get_by_label("Instances", exact=True)).to_have_value("2")
+    assert run_id(page) == first
+
+
+def drop(page, name, text):
+    transfer = page.evaluate_handle("""([name, text]) => {
+        const transfer = new DataTransfer();
+        transfer.items.add(new File([text], name));
+        return transfer;
+    }""", [name, text])
+    page.get_by_role("application").dispatch_event("drop", {"dataTransfer": transfer})
+
+
+def test_dropped_files_are_imported(page):
+    page.goto("/draw/")
+    drop(page, "compose.yaml", COMPOSE)
+    part(page, "db").click()
+    expect(page.get_by_text("Guessed by the import: ")).to_contain_text("Cores")
+    run = edited(page, lambda: page.get_by_label("Cores each", exact=True).fill("7"))
+    assert "cores" not in run["config"]["parts"][-1].get("guessed", [])
+
+    requests = [Piece("商店", "GET /orders", at, at + 30_400, "server") for at in range(0, 4_000_000, 100_000)]
+    drop(page, "traces.json", otlp(numbered(*requests)))
+    page.get_by_label("Cores", exact=True).fill("6")
+    page.get_by_label("Sampling rate").fill("10%")
+    page.get_by_role("button", name="Import", exact=True).click()
+    expect(part(page, "商店")).to_be_visible()
+    document = page.request.get(f"/api/runs/{run_id(page)}/").json()
+    clients, shop = document["config"]["parts"]
+    assert clients["arrivals"]["rate_per_s"] == pytest.approx(100, rel=0.01) and shop["instances"] * shop["cores"] == 6
+
+    drop(page, "diagram.json", json.dumps({"format": "distviz-scenario/1", "system": "architecture"}))
+    expect(part(page, "shop")).to_be_visible()
