@@ -100,7 +100,8 @@ def test_invalid_connection_reports_reason(edit, source, target, why):
 
 EDITOR = """async ([schema, script]) => {
     const load = (file) => import(`/static/distviz/${file}.js`);
-    const [{ Editor }, { FormState }, { runnable }, { arrowsOf }, { rerouted }, { withParallelCalls, update }, templates] = await Promise.all([
+    const [{ Editor }, { FormState }, { runnable }, { arrowsOf }, { rerouted },
+           { withParallelCalls, update }, templates] = await Promise.all([
         "systems/architecture/editor/model", "setup/form_state", "systems/architecture/editor/completeness",
         "systems/architecture/picture/arrows_of", "systems/architecture/editor/connections", "systems/architecture/editor/edits",
         "systems/architecture/workbench/templates"].map(load));

@@ -61,7 +61,8 @@ def test_architecture_is_drawn_from_an_empty_canvas(sheet):
     add(page, "Clients")
     expect(page.get_by_text("The clients have nothing to call")).to_be_visible()
     add(page, "Load balancer", "Service", "Cache")
-    page.get_by_role("button", name="Add: Database", exact=True).drag_to(page.get_by_role("application"), target_position={"x": 120, "y": 70})
+    database = page.get_by_role("button", name="Add: Database", exact=True)
+    database.drag_to(page.get_by_role("application"), target_position={"x": 120, "y": 70})
     for source, target in pairwise(("users", "balancer", "service", "cache", "database")):
         connect(page, source, target)
     part(page, "service").dblclick()

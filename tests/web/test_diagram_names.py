@@ -29,7 +29,8 @@ def test_run_with_faults_is_exported_with_its_names(visitor):
     instances = {f"{name}-0" for name in NAMES}
     cells = {cell for row in csv.reader(io.StringIO(exported("messages.csv"))) for cell in row}
     assert instances - cells == {"=1+1-0"} and "'=1+1-0" in cells
-    assert instances <= {event["args"].get("name") for event in json.loads(exported("chrome-trace.json"))["traceEvents"] if event["ph"] == "M"}
+    trace = json.loads(exported("chrome-trace.json"))["traceEvents"]
+    assert instances <= {event["args"].get("name") for event in trace if event["ph"] == "M"}
     log = exported("shiviz.log")
     events = list(re.finditer(PARSER.replace("?<", "?P<"), log))
     assert 2 * len(events) == log.count("\n") and all(event["host"] in json.loads(event["clock"]) for event in events)

@@ -78,7 +78,8 @@ def _users(state: State) -> UsersReport:
     if is_user.all():
         return {}
     outcomes = state.outcomes[is_user].sum(axis=0)
-    return {"users": {"ok": int(outcomes[Outcome.OK]), "fail": int(outcomes[Outcome.OK + 1:].sum()), "p99": _latency(state, is_user)["p99"]}}
+    failed = int(outcomes[Outcome.OK + 1:].sum())
+    return {"users": {"ok": int(outcomes[Outcome.OK]), "fail": failed, "p99": _latency(state, is_user)["p99"]}}
 
 
 def _latency(state: State, type_ids: slice | Bools) -> Latency:

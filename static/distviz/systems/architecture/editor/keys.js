@@ -46,7 +46,7 @@ function canvasKey(editor, name, target) {
 export function transfer(editor, event) {
   if (typing(event.target) || typing(document.activeElement)) return;
   if (event.type === "paste") return void (editor.paste(event.clipboardData.getData("text/plain")) && event.preventDefault());
-  const text = getSelection().isCollapsed && editor.copy();
+  const text = document.getSelection().isCollapsed && editor.copy();
   if (!text) return;
   event.preventDefault();
   event.clipboardData.setData("text/plain", text);

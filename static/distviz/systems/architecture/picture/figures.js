@@ -43,6 +43,6 @@ export const TONES = {
 
 /** A translated sentence as spans, with the text of `{value}` emphasised. `sentence` takes the value. */
 export function emphasised(sentence, value, colour = "ink", plain = "ink3") {
-  const [before, after = ""] = sentence("\0").split("\0");
+  const [before, after = ""] = sentence("\u0000").split("\u0000");
   return [[before, plain], [value, colour, true], [after, plain]];
 }

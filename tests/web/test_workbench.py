@@ -1,0 +1,60 @@
+"""The page /draw/, who gets the editor, and saving the layout of a run."""
+
+import pytest
+
+from simulator.runs.models import Run
+from tests.systems.architecture.test_names import NAMES, scenario
+
+pytestmark = [pytest.mark.proof, pytest.mark.django_db]
+
+WORKBENCH = "systems/architecture/workbench"
+
+
+def create(client, **more) -> str:
+    return client.post("/api/runs/", {"document": scenario(), **more}, content_type="application/json").json()["id"]
+
+
+def patch(client, run: str, body: dict):
+    return client.patch(f"/api/runs/{run}/layout/", body, content_type="application/json")
+
+
+def test_the_home_page_leads_to_an_empty_workbench(visitor):
+    assert 'href="/draw/"' in visitor.get("/").text
+    page = visitor.get("/draw/")
+    assert WORKBENCH in page.text and page.context["page_data"]["runs"] == []
+    assert not Run.objects.exists()
+
+
+def test_those_who_may_not_create_runs_sign_in_or_only_watch(person, client_of, settings):
+    settings.DISTVIZ_OPEN = False
+    owner, stranger = client_of(person()), client_of()
+    run = create(owner, visibility="unlisted")
+    assert stranger.get("/draw/").url.endswith("?next=/draw/")
+    assert WORKBENCH in owner.get(f"/runs/{run}/").text
+    watched = stranger.get(f"/runs/{run}/")
+    assert watched.status_code == 200 and WORKBENCH not in watched.text
+
+
+def test_a_layout_changes_nothing_but_title_and_positions(visitor):
+    run = create(visitor)
+    before = Run.objects.get()
+    assert patch(visitor, run, {"positions": {NAMES[0]: [16, -32]}}).json()["positions"] == {NAMES[0]: [16, -32]}
+    assert patch(visitor, run, {"title": "商店"}).json()["title"] == "商店"
+    after = Run.objects.get()
+    assert after.document == before.document | {"title": "商店", "positions": {NAMES[0]: [16, -32]}}
+    copy = visitor.post("/api/runs/", {"document": after.document}, content_type="application/json").json()
+    assert Run.objects.get(pk=copy["id"]).trace_key == before.trace_key
+
+
+@pytest.mark.parametrize("body", [{"positions": {"a": [1]}}, {"positions": {"a": ["x", 2]}}, {"positions": [1, 2]}, {"title": ""}])
+def test_an_invalid_layout_is_refused(visitor, body):
+    run = create(visitor)
+    before = Run.objects.get().document
+    assert patch(visitor, run, body).status_code == 400
+    assert Run.objects.get().document == before
+
+
+def test_only_the_owner_saves_a_layout(person, client_of):
+    run = create(client_of(person()), visibility="unlisted")
+    assert patch(client_of(person()), run, {"title": "Mine"}).status_code == 403
+    assert Run.objects.get().document["title"] != "Mine"
