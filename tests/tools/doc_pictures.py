@@ -22,10 +22,11 @@ MOMENTS = {
     "sharded-files": ("hdfs-lost-rack", 698),
     "map-reduce": ("mapreduce-slow-disk", 33),
     "architecture": ("architecture-shop-checkout", 12),
+    "workbench": ("architecture-cache-flushed", 22),
     "edge": ("edge-uplink-hour", 1500),
     "federated-learning": ("federated-two-liars", 10.75),
 }
-"""The scenario and the simulated second shown on each page of docs/systems."""
+"""The scenario and the simulated second shown on each page of docs/systems, and in the guide to the workbench."""
 BELOW_NAVIGATION = {"x": 0, "y": 54, "width": 1440, "height": 846, "scale": 1}
 
 

@@ -10,8 +10,10 @@ pytestmark = [pytest.mark.proof, pytest.mark.django_db]
 WORKBENCH = "systems/architecture/workbench"
 
 
-def create(client, **more) -> str:
-    return client.post("/api/runs/", {"document": scenario(), **more}, content_type="application/json").json()["id"]
+def create(client, visibility: str = "private") -> str:
+    run = client.post("/api/runs/", {"document": scenario()}, content_type="application/json").json()["id"]
+    Run.objects.filter(pk=run).update(visibility=visibility)
+    return run
 
 
 def patch(client, run: str, body: dict):

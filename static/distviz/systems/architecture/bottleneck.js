@@ -90,7 +90,7 @@ function backlog(store, t_ns, at, readings, saturated, depth) {
     const draining = now < 0.6 * earlier || (now < before && before < earlier && earlier < earliest);
     return switched(depth(at_ns) >= 3 && now > before && before > earlier && now > 1.1 * earliest, depth(at_ns) < 1.5 || draining);
   });
-  const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down", ...FAILING].includes(saturated.resource);
+  const working = [saturated?.component, saturated?.queuedAt].includes(at) && !["paused", "unreachable", "down", "deadlock", ...FAILING].includes(saturated.resource);
   const count = readings.components.get(at.name).queued;
   const values = { count: number(count), at: at.name };
   const fact = saturated?.resource === "unreachable" && saturated.component === at ? tn("{count} request to {at} is hanging", "{count} requests to {at} are hanging", count, values)

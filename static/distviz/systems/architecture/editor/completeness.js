@@ -12,7 +12,7 @@ const lacksTarget = (component) => ["clients", "balancer", "gateway", "queue"].i
 export function runnable(diagram) {
   let rest = diagram;
   for (let open; (open = rest.parts.find(lacksTarget));) rest = withoutComponent(rest, open.name);
-  const counts = new Map(rest.parts.map(({ name, instances = 1, autoscaling }) => [name, Math.max(instances, autoscaling?.max_instances ?? 0)]));
+  const counts = new Map(rest.parts.map(({ name, instances = 1, autoscaling, rollout }) => [name, Math.max(instances, autoscaling?.max_instances ?? 0) * (rollout ? 2 : 1)]));
   const actions = rest.actions.filter((action) => instancesIn(action).every(([name, number]) => number < counts.get(name)));
   return rest.parts.some(({ kind }) => kind === "clients") ? { ...rest, actions } : null;
 }
