@@ -15,10 +15,7 @@ import { Sizes } from "./sizing_results.js";
 import { Tables } from "./table.js";
 import { Tails } from "./latency_tails.js";
 import { Guard } from "../controls/error_boundary.js";
-import { LazyModule } from "../controls/lazy.js";
 import { ReadingNote } from "../recordings/reading_note.js";
-
-const Calibration = new LazyModule(() => import("../results/trace_calibration.js")).component("Calibration");
 
 const POLL_MS = 1000;
 const PATIENCE_MS = 8000;
@@ -58,6 +55,13 @@ function Changes({ choices }) {
   const [module, setModule] = useState(null);
   useEffect(() => void import("../results/proxy_changes.js").then(setModule), []);
   return module && html`<${module.ProxyChanges} choices=${choices} />`;
+}
+
+/** Only a diagram that was imported from traces needs this module. */
+function Calibration({ calibration }) {
+  const [module, setModule] = useState(null);
+  useEffect(() => void import("../results/trace_calibration.js").then(setModule), []);
+  return module && html`<${module.Calibration} calibration=${calibration} />`;
 }
 
 /** Asks again, while something goes on, for what is new since the last answer. */

@@ -32,17 +32,11 @@ const SHAPES = {
   target: html`<circle cx="10" cy="10" r="6.4" /><circle cx="10" cy="10" r="2" fill="currentColor" stroke="none" /><path d="M10 1.6v3.6M10 14.8v3.6M1.6 10h3.6M14.8 10h3.6" />`,
   grid: html`<path d="M3.5 3.5h13v13h-13zM3.5 7.8h13M3.5 12.2h13M7.8 3.5v13M12.2 3.5v13" />`,
   class: html`<circle cx="10" cy="5.6" r="2.6" /><path d="M5 16.5c0-3.4 2-5.4 5-5.4s5 2 5 5.4" /><path d="M4.2 5.2a2 2 0 0 0 0 3.8M1.8 14.4c0-1.5.5-2.6 1.5-3.3M15.8 5.2a2 2 0 0 1 0 3.8M18.2 14.4c0-1.5-.5-2.6-1.5-3.3" />`,
-  redo: html`<path d="M13 4l3.5 3.5L13 11M16.5 7.5H8a4.3 4.3 0 0 0 0 8.6h4" />`,
-  pencil: html`<path d="M3.5 16.5l.9-3.7 9-9a1.9 1.9 0 0 1 2.8 2.8l-9 9zM12 5.2L14.8 8" />`,
-  trash: html`<path d="M4 6h12M8 6V3.8h4V6M5.5 6l.7 10.5h7.6L14.5 6" />`,
-  tidy: html`<path d="M2.5 7.8h4.4v4.4H2.5zM12.5 3h5v4.4h-5zM12.5 12.6h5V17h-5zM7 10h2.7M12.5 5.2H9.7v9.6h2.8" />`,
-  layers: html`<path d="M10 3l7.5 3.8L10 10.6 2.5 6.8zM2.5 10.2L10 14l7.5-3.8M2.5 13.6l7.5 3.8 7.5-3.8" />`,
-  power: html`<path d="M10 2.8v7M6 5.5a6.2 6.2 0 1 0 8 0" />`,
   check: html`<path d="M4 10.5l4 4 8-9" />`,
 };
 
 /** The icon called `name`; decoration only: the control that holds it carries the name. */
-export function icon(name) {
+export function icon(name, shape = SHAPES[name]) {
   return html`<svg class="glyph" viewBox="0 0 20 20" width="20" height="20" fill="none" stroke="currentColor"
-    stroke-width="1.7" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">${SHAPES[name]}</svg>`;
+    stroke-width="1.7" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true">${shape}</svg>`;
 }

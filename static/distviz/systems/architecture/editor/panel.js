@@ -1,7 +1,7 @@
 // The panel of the selection: a component, several components, or an arrow. The main settings come first; the rest is folded away.
 
 import { html, useState } from "../../../lib/html.js";
-import { icon } from "../../../lib/icons.js";
+import { icon } from "./icons.js";
 import { chosen, union, unwrap } from "../../../lib/schema.js";
 import { t } from "../../../lib/text.js";
 import { Guard } from "../../../controls/error_boundary.js";

@@ -2,7 +2,7 @@
 
 import { percent } from "../../../lib/format.js";
 import { html } from "../../../lib/html.js";
-import { icon } from "../../../lib/icons.js";
+import { icon } from "./icons.js";
 import { t } from "../../../lib/text.js";
 import { zoomed } from "./gestures.js";
 

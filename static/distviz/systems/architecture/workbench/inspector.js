@@ -1,7 +1,7 @@
 // The inspector of the workbench: settings, live breakdown and questions of the selection, or of the whole system.
 
 import { html } from "../../../lib/html.js";
-import { icon } from "../../../lib/icons.js";
+import { icon } from "../editor/icons.js";
 import { t } from "../../../lib/text.js";
 import { Guard } from "../../../controls/error_boundary.js";
 import { LazyModule } from "../../../controls/lazy.js";

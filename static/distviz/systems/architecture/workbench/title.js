@@ -1,7 +1,7 @@
 // The head of the workbench: the title, which can be edited, and whether the diagram is saved.
 
 import { html, useLayoutEffect, useRef, useState } from "../../../lib/html.js";
-import { icon } from "../../../lib/icons.js";
+import { icon } from "../editor/icons.js";
 import { t } from "../../../lib/text.js";
 import { Trail } from "../../../stage/breadcrumbs.js";
 
