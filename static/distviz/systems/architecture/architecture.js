@@ -34,7 +34,16 @@ export function adapt(kernel) {
   return {
     findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, Outcome, OperationDetails: Waterfall, selectionOf,
     signs, hands: () => ({ ...kernel.hands(), signs: signNotes() }), slowedMessages: false,
+    offers: (desk, target) => kernel.offers(desk, target).flatMap((offer) => (offer.spec.kind === "deploy" ? deployOffers(desk, offer) : [offer])),
   };
+}
+
+/** Only a service can be deployed, and only with `rollout`. */
+function deployOffers(desk, offer) {
+  const name = offer.target.slice(0, offer.target.lastIndexOf("-"));
+  const services = desk.lanes.peek().flatMap(({ run }) => run.config.parts).filter((part) => part.name === name && part.kind === "service");
+  if (!services.length) return [];
+  return [{ ...offer, reason: services.some(({ rollout }) => rollout) ? "" : t("Turn on “Rolling deploys” in the settings of {name} first.", { name }) }];
 }
 
 /** A card or an arrow stands for the first instances of its components. */
