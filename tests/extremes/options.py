@@ -113,7 +113,11 @@ class _Walk:
                 yield from self.below(member, chosen, path, f"{label}({name})", (*choices, (path, chosen)), option)
         elif "anyOf" in node:
             for member in node["anyOf"]:
-                yield from self.below(member, value, path, label, choices, option)
+                if value is None and "properties" in followed(member, self._root):  # an optional group, which has to be switched on
+                    group = _filled(member, self._root, {})
+                    yield from self.below(member, group, path, label, (*choices, (path, group)), option)
+                else:
+                    yield from self.below(member, value, path, label, choices, option)
         elif "properties" in node:
             for name, child in node["properties"].items():
                 yield from self.below(child, value[name], (*path, name), f"{label}.{name}".lstrip("."), choices, (node["title"], name))

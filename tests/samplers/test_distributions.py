@@ -28,6 +28,7 @@ from simulator.parts.load.workload import zipf
 from simulator.parts.rendezvous import rendezvous
 from simulator.scenarios import play
 from simulator.scenarios.document import parse
+from simulator.systems.architecture.empirical import Empirical
 from simulator.systems.edge.mqtt import client as mqtt
 from simulator.systems.federated_learning import arithmetic, rounds, splits
 from simulator.systems.load_balancer.config import balancers, servers
@@ -42,8 +43,8 @@ from tests.samplers import fit, traffic
 from tests.tools.toys import start
 
 KEY = chance.key(1, "test")
-NOT_DRAWN = {load.RecordedArrivals, load.RecordedService, balancers.RecordedKeys}
-"""Their values come from a recording."""
+NOT_DRAWN = {load.RecordedArrivals, load.RecordedService, balancers.RecordedKeys, Empirical}
+"""Their values come from a recording, or from a list (tests/systems/architecture/test_empirical.py)."""
 
 
 class Row(NamedTuple):
