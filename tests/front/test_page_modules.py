@@ -22,8 +22,10 @@ CARDS = {"gallery", "lib", "vendor"}
 FORM = {"controls", "lib", "setup", "stage", "trace", "vendor"}
 STAGE = {
     "challenge", "controls", "inspector", "layouts", "lesson", "lib", "marks", "results", "sharing", "stage", "story", "trace", "vendor"}
-STAGE_MODULES, STAGE_KILOBYTES = 170, 700
-"""The budget of a stage, including the folder of its system."""
+STAGE_BUDGET = 170, 700
+"""The modules and kB of a stage, including the folder of its system."""
+ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (190, 850), (235, 1040)
+"""An architecture also loads a layout library and lays out cards, and its workbench adds the editor."""
 SHOWN = {
     "authoring/home_choice.js": (16, 80, {"authoring", "controls", "lib", "setup", "vendor"}),
     "authoring/scenario.js": (50, 200, FORM | {"authoring", "gallery", "recordings"}),
@@ -63,8 +65,8 @@ def test_a_page_loads_only_what_it_shows(page_module):
     assert sum(file.stat().st_size for file in files) <= 1000 * kilobytes
 
 
-def stage_files(key: str, dynamic: bool) -> list[Path]:
-    entries = [STAGES["traffic" if key == "load_balancer" else "actors"], *filter(None, [system_entry(key)])]
+def stage_files(key: str, dynamic: bool, editable: bool = False) -> list[Path]:
+    entries = [STAGES["traffic" if key == "load_balancer" else "actors"], *filter(None, [system_entry(key, editable)])]
     names = with_imports("distviz/main.js") + with_imports(*entries, dynamic=dynamic)
     return [OWN.parent / name for name in dict.fromkeys(names)]
 
@@ -73,12 +75,13 @@ def test_every_system_has_one_folder():
     assert sorted(package.parent.name for package in (ROOT / "simulator" / "systems").glob("*/__init__.py")) == SYSTEMS
 
 
-@pytest.mark.parametrize("key", SYSTEMS)
-def test_stage_loads_no_other_system_and_stays_in_budget(key):
-    assert {system_of(file, OWN) for file in stage_files(key, dynamic=True)} == {None, key}
-    files = stage_files(key, dynamic=False)
-    assert len(files) <= STAGE_MODULES
-    assert sum(file.stat().st_size for file in files) <= 1000 * STAGE_KILOBYTES
+@pytest.mark.parametrize(("key", "editable"), [*((key, False) for key in SYSTEMS), ("architecture", True)])
+def test_stage_loads_no_other_system_and_stays_in_budget(key, editable):
+    assert {system_of(file, OWN) for file in stage_files(key, dynamic=True, editable=editable)} == {None, key}
+    count, kilobytes = WORKBENCH_BUDGET if editable else ARCHITECTURE_BUDGET if key == "architecture" else STAGE_BUDGET
+    files = stage_files(key, dynamic=False, editable=editable)
+    assert len(files) <= count
+    assert sum(file.stat().st_size for file in files) <= 1000 * kilobytes
 
 
 @pytest.mark.parametrize("key", [key for key in SYSTEMS if key != "load_balancer"])
