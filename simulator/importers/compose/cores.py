@@ -1,6 +1,7 @@
 """The CPUs of each component: what the user states, or else the file's limit, or else a guess."""
 
 from collections.abc import Mapping
+from math import ceil
 
 from simulator.engine.words import N_
 from simulator.importers.compose.composition import Component
@@ -8,7 +9,7 @@ from simulator.importers.diagram.common import name_list, shortened, storable
 from simulator.scenarios.mistake import Mistake, Phrase
 
 CORES, MAX_CORES = 2, 1000
-"""Cores of an instance with neither a CPU limit nor a reservation, and the maximum."""
+"""Cores of an instance without a CPU limit, and the maximum."""
 
 
 def cpus_of(components: Mapping[str, Component], cores: Mapping[str, int]) -> tuple[dict[str, float], list[str]]:
@@ -24,5 +25,10 @@ def cpus_of(components: Mapping[str, Component], cores: Mapping[str, int]) -> tu
             raise Mistake("cores", Phrase(sentence, name=shortened(storable(name)), names=name_list(components)))
         named[name if name in components else folded.get(name.casefold())] = count
     known = {name: named.get(name) or component.cpus or cores.get("") for name, component in components.items()}
-    return ({name: min(known[name] or component.reserved_cpus or CORES, MAX_CORES) for name, component in components.items()},
+    return ({name: min(known[name] or _unlimited(component), MAX_CORES) for name, component in components.items()},
             [name for name in components if not known[name]])
+
+
+def _unlimited(component: Component) -> int:
+    """A request or reservation is only a minimum: without a limit, a container also uses the idle cores of its node."""
+    return max(CORES, ceil(component.reserved_cpus or 0))

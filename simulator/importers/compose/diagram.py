@@ -9,7 +9,7 @@ from math import ceil
 
 from simulator.importers.compose.caches import cached_databases
 from simulator.importers.compose.composition import Component, Composition, Route
-from simulator.importers.compose.cores import CORES, cpus_of
+from simulator.importers.compose.cores import CORES, MAX_CORES, cpus_of
 from simulator.importers.compose.load import Load
 from simulator.importers.compose.topology import Topology, is_http_cache
 from simulator.importers.diagram.common import MAX_REQUEST_TYPES, Json, Names, clients, rounded
@@ -86,6 +86,15 @@ class Diagram:
         """A fractional CPU limit is modelled as whole cores that are slower."""
         return self.cpus[name] / ceil(self.cpus[name])
 
+    def _policies(self, component: Component) -> Json:
+        """The component's further options. The autoscaler counts busy cores, so the CPU request is converted to the slower cores."""
+        policies: Json = dict(component.options)
+        scaling = component.options.get("autoscaling", {})
+        if "cpu_request" in scaling:
+            request = rounded(scaling["cpu_request"] / self._speed(component.name))
+            policies["autoscaling"] = {**scaling, "cpu_request": min(request, MAX_CORES)}
+        return policies
+
     def _work_ms(self, component: Component) -> float:
         is_application = component.kind == "proxy" and component.name not in self._routes and bool(self.topology.callees[component.name])
         return WORK_MS["service" if is_application else component.kind]
@@ -136,5 +145,5 @@ class Diagram:
         options: Json = {"speed": rounded(self._speed(name))} if self._speed(name) < 1 else {}
         if component.memory_bytes and not is_broker:
             options["memory_mb"] = min(max(1, component.memory_bytes >> 20), _MAX_MEMORY_MB)
-        options |= {**component.options, "endpoints": [{"name": "put" if is_broker else "get", "steps": sequential(steps)}]}
+        options |= {**self._policies(component), "endpoints": [{"name": "put" if is_broker else "get", "steps": sequential(steps)}]}
         return "service", options, ["endpoints", "call_mb"] if "memory_mb" in options else ["endpoints"]

@@ -50,8 +50,8 @@ def _lists(diagram: Diagram) -> Iterator[Sentence]:
     unlimited = [name for name in diagram.guessed_cores if name not in queues or not topology.callees[name]]
     lists = {
         "exposed" if components[topology.entries[0]].exposure != Exposure.NONE else "uncalled": topology.entries,
-        "default_cores": [name for name in unlimited if not components[name].reserved_cpus],
-        "reserved_cores": [name for name in unlimited if components[name].reserved_cpus],
+        "default_cores": [name for name in unlimited if diagram.cpus[name] == CORES],
+        "reserved_cores": [name for name in unlimited if diagram.cpus[name] > CORES],
         "fractional": [name for name, cpus in diagram.cpus.items() if cpus % 1 and components[name].kind != "service"],
         "per_node": [name for name, component in components.items() if "instances" in component.guessed],
         "guessed_calls": [f"{source} → {target}" for source, target in topology.guessed_links],

@@ -109,7 +109,7 @@ def test_only_what_the_file_does_not_state_is_marked_as_guessed():
                     "数据库: {image: mysql, deploy: {resources: {reservations: {cpus: '0.25'}}}}")
     assert {name: part["guessed"] for name, part in found.parts.items()} == {
         "clients": ["arrivals"], "Web App": ["endpoints", "call_mb"], "数据库": ["cores", "read", "write"]}
-    assert (found.parts["Web App"]["memory_mb"], found.parts["数据库"]["read"]["mean_ms"]) == (256, 4)
+    assert (found.parts["Web App"]["memory_mb"], found.parts["数据库"]["read"]["mean_ms"]) == (256, 1)
 
 
 def layered(width, depth):

@@ -83,7 +83,7 @@ def test_pods_and_replica_sets_count_once(with_owners):
 
 @pytest.mark.parametrize(("resources", "cpus", "guessed"), [
     ({"limits": {"cpu": "250m"}, "requests": {"cpu": "100m"}}, 0.25, False), ({"limits": {"cpu": 1.5}}, 1.5, False),
-    ({"requests": {"cpu": "0.1"}}, 0.1, True), ({}, 2, True)])
+    ({"requests": {"cpu": "0.1"}}, 2, True), ({"requests": {"cpu": "3500m"}}, 4, True), ({}, 2, True)])
 def test_cpu_resources_set_the_capacity(resources, cpus, guessed):
     found = cluster(workload("web", resources=resources))
     rate = found.parts["clients"]["arrivals"]["rate_per_s"]
