@@ -85,7 +85,8 @@ def test_a_compose_file_past_a_limit_is_refused_with_that_limit(case):
 
 @pytest.mark.parametrize("key", ["!reset []", "!reset {}", "[b]"])
 def test_non_scalar_key_is_rejected_with_line_number(key):
-    assert outcome(f"services:\n  a: {{image: a, {key}}}", "compose.yaml") == "Invalid YAML at line 2."
+    assert outcome(f"services:\n  a: {{image: a, {key}}}", "compose.yaml") == (
+        "Invalid YAML at line 2. A key must be text, not a list or a mapping.")
 
 
 def test_aliases_are_refused_before_they_are_expanded():

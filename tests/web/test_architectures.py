@@ -52,7 +52,7 @@ def test_a_file_is_read_in_a_job_process(visitor):
 def test_import_warnings_are_in_both_languages(visitor):
     made = upload(visitor, "include: [more.yml]\nservices: {web: {image: web}}", "compose.yaml").json()
     text = made["document"]["text"]
-    assert "The file includes other files that were not uploaded: more.yml." in text["en"]
+    assert "The file includes other files that were not imported: more.yml." in text["en"]
     assert "more.yml" in text["zh-hans"] and "The file" not in text["zh-hans"]
 
 

@@ -8,8 +8,9 @@ import yaml
 from simulator.engine.words import N_
 from simulator.importers.compose.expansion import Budget
 from simulator.importers.compose.loader import Loader
+from simulator.importers.compose.syntax import explained
 from simulator.importers.logs.lines import Limits, decoded
-from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.mistake import Mistake
 
 LIMITS = Limits(max_bytes=256 << 10, max_text_bytes=256 << 10, max_ratio=2000)
 _PASTED = re.compile(r"^```.*$", re.M)
@@ -18,7 +19,7 @@ _PASTED = re.compile(r"^```.*$", re.M)
 
 def documents(file: BinaryIO, limits: Limits = LIMITS) -> list[dict[str, object]]:
     """The top-level mapping of each YAML document in `file`."""
-    text = "".join(decoded(file, limits, N_("This is not a text file. Upload a Compose file, as plain text or .gz.")))
+    text = "".join(decoded(file, limits, N_("This is not a text file. Import a Compose file, as plain text or .gz.")))
     return [document for document in parsed(text, Budget()) if isinstance(document, dict)]
 
 
@@ -30,11 +31,7 @@ def parsed(text: str, budget: Budget) -> list[object]:
         while loader.check_data():
             found.append(loader.get_data())
     except yaml.MarkedYAMLError as error:
-        line = error.problem_mark.line + 1 if error.problem_mark else 1
-        if "'\\t'" in str(error.problem):
-            raise Mistake("file",
-                          Phrase(N_("Line {line:,} is indented with a tab. YAML allows only spaces for indentation."), line=line)) from None
-        raise Mistake("file", Phrase(N_("Invalid YAML at line {line:,}."), line=line)) from None
+        raise Mistake("file", explained(error)) from None
     except Mistake:
         raise
     except (yaml.YAMLError, ValueError, OverflowError):

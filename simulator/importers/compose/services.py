@@ -36,7 +36,7 @@ def services(documents: list[dict[str, object]], variables: Mapping[str, str], r
                 del declared[str(name)]
         if isinstance(others := document.get("include"), list):
             names = ", ".join(entry if isinstance(entry, str) else str(_mapping(entry).get("path")) for entry in others)
-            remarks.append(Phrase(N_("The file includes other files that were not uploaded: {names}."), names=shortened(names)))
+            remarks.append(Phrase(N_("The file includes other files that were not imported: {names}."), names=shortened(names)))
     if not declared:
         raise _no_compose_file(documents)
     if len(declared) > MAX_SERVICES:
@@ -45,7 +45,7 @@ def services(documents: list[dict[str, object]], variables: Mapping[str, str], r
     resolver = _ExtendsResolver(declared, remarks, values, file_name)
     found = {name: resolver.service(name) for name in declared}
     if with_files := [name for name, service in found.items() if service.get("env_file")]:
-        sentence = N_("These services have an env_file that was not uploaded, so calls to addresses in it are missing: {names}.")
+        sentence = N_("These services have an env_file that was not imported, so calls to addresses in it are missing: {names}.")
         remarks.append(Phrase(sentence, names=shortened(", ".join(with_files))))
     interpolator = _Interpolator(variables, found, values)
     found = {name: interpolator.service(service) for name, service in found.items()}
@@ -98,9 +98,9 @@ def _declared(document: dict[str, object]) -> dict[str, object]:
 
 def _no_compose_file(documents: list[dict[str, object]]) -> Mistake:
     if any("apiVersion" in document and "kind" in document for document in documents):
-        return Mistake("file", N_("This is a Kubernetes manifest. Upload a Compose file instead."))
+        return Mistake("file", N_("This is a Kubernetes manifest. Import a Compose file instead."))
     if any(document.get("include") for document in documents):
-        return Mistake("file", N_("This Compose file only includes other files. Upload the output of docker compose config instead."))
+        return Mistake("file", N_("This Compose file only includes other files. Import the output of docker compose config instead."))
     return Mistake("file", N_("This is not a Compose file: it defines no services."))
 
 
@@ -129,7 +129,7 @@ class _ExtendsResolver:
         file, base = (extends.get("file"), str(extends.get("service", ""))) if isinstance(extends, dict) else (None, str(extends))
         is_this_file = re.sub(r"\.ya?ml$", "", posixpath.normpath(str(file))) == re.sub(r"\.ya?ml$", "", self.file_name)
         if file and not (is_this_file and base in self.declared and base != name):
-            sentence = N_("{name} extends a service in {file}, which was not uploaded.")
+            sentence = N_("{name} extends a service in {file}, which was not imported.")
             self.remarks.append(Phrase(sentence, name=shown, file=shortened(str(file))))
             return service
         if base not in self.declared:

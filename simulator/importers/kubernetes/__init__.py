@@ -25,7 +25,7 @@ def read_manifests(files: Iterable[tuple[str, str]]) -> Composition:
     components, limited = within_limits(with_ingress(cluster))
     for sentence, names in (
             (N_("These Services are referenced, but have no workload in the manifests: {names}."), cluster.missing_services),
-            (N_("These ConfigMaps and Secrets were not uploaded, so calls to any addresses in them are missing: {names}."),
+            (N_("These ConfigMaps and Secrets were not imported, so calls to any addresses in them are missing: {names}."),
              cluster.missing_settings),
             (N_("These autoscalers are not simulated, because they do not scale a service by its CPU usage: {names}."),
              cluster.ignored_autoscalers),

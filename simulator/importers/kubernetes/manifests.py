@@ -70,7 +70,7 @@ def pod_template(manifest: Manifest) -> Json:
 
 def text_of(file: BinaryIO) -> str:
     """The whole file. Raises Mistake for a binary or oversized file."""
-    return "".join(decoded(file, LIMITS, N_("This is not a text file. Upload Kubernetes manifests as YAML or JSON.")))
+    return "".join(decoded(file, LIMITS, N_("This is not a text file. Import Kubernetes manifests as YAML or JSON.")))
 
 
 def objects(files: Iterable[tuple[str, str]], budget: Budget, remarks: list[Phrase]) -> list[Manifest]:
@@ -79,7 +79,7 @@ def objects(files: Iterable[tuple[str, str]], budget: Budget, remarks: list[Phra
     patches = {manifest: None for manifest in found if manifest.kind in WORKLOADS and not _has_image(manifest)}
     kustomized = any(manifest.kind == "Kustomization" for manifest in found)
     if not any(manifest.kind in WORKLOADS and manifest not in patches for manifest in found):
-        raise Mistake("file", N_("This is a kustomization. Upload the output of kustomize build instead.") if kustomized else
+        raise Mistake("file", N_("This is a kustomization. Import the output of kustomize build instead.") if kustomized else
                       N_("The Kubernetes manifests define no workload with a container image, such as a Deployment."))
     if kustomized:
         remarks.append(Phrase(N_("The kustomization was not applied. To include its changes, import the output of kustomize build.")))
@@ -108,7 +108,7 @@ def _of_file(name: str, text: str, budget: Budget) -> list[Manifest]:
 
 
 def _of_text(text: str, budget: Budget) -> list[Manifest]:
-    unrendered = Mistake("file", N_("This is an unrendered Helm template. Upload the output of helm template instead."))
+    unrendered = Mistake("file", N_("This is an unrendered Helm template. Import the output of helm template instead."))
     try:
         documents = parsed(_NEXT_OBJECT.sub("\\1\n---\n", text) if text.lstrip().startswith("{") else text, budget)
     except Mistake as error:

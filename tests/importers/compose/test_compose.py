@@ -144,8 +144,8 @@ def test_later_yaml_documents_are_merged():
 
 def test_external_files_are_reported():
     found = read("include: [more.yml]\nservices: {a: {image: a, extends: {file: base.yml, service: a}}}")
-    assert found.remarks == ("The file includes other files that were not uploaded: more.yml.",
-                             "a extends a service in base.yml, which was not uploaded.")
+    assert found.remarks == ("The file includes other files that were not imported: more.yml.",
+                             "a extends a service in base.yml, which was not imported.")
 
 
 @pytest.mark.parametrize("saved", [

@@ -57,10 +57,10 @@ def test_the_form_does_not_matter(form):
 
 HELM = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {{ .Release.Name }}\n{{- if .Values.on }}\n"
 REFUSALS = {
-    "template": (HELM, "unrendered Helm template"),
+    "template": (HELM, "unrendered Helm template. Import the output"),
     "chart": (tarred({"shop/templates/a.yaml": HELM}), "a.yaml: This is an unrendered Helm"),
     "quoted template": (yaml.safe_dump(workload("web", image="{{ .Values.image }}")), "unrendered Helm template"),
-    "kustomization": ("apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n", "kustomize build"),
+    "kustomization": ("apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\n", "Import the output of kustomize build"),
     "no workload": (yaml.safe_dump(SHOP[1]), "no workload"),
     "invalid member": (zipped({"a.yaml": TEXT + "]"}), "a.yaml: Invalid YAML at line"),
     "long": (TEXT + "#" * (1 << 20), "1,048,576 bytes"),
