@@ -6,14 +6,17 @@ from typing import BinaryIO
 
 from simulator.importers.compose.composition import Component, Composition, Link
 from simulator.importers.compose.document import documents
-from simulator.importers.compose.lifecycle import exposure, roles_of
+from simulator.importers.compose.endpoints import outside_remarks
+from simulator.importers.compose.lifecycle import exposure, with_roles
 from simulator.importers.compose.links import links as links_of  # importing the module by its former name rebinds `links`
+from simulator.importers.compose.links import outside_settings
+from simulator.importers.compose.naming import classified, corrected
 from simulator.importers.compose.scenario import scenario_of_compose
 from simulator.importers.compose.services import Service, as_mapping
 from simulator.importers.compose.services import services as services_of  # likewise
 from simulator.importers.compose.sizes import cpus, instances, memory_bytes, reserved_cpus
 from simulator.importers.compose.traefik import traefik_routes
-from simulator.importers.diagram.kinds import ComponentKind, is_monitoring, kind_by_name, kind_of
+from simulator.importers.diagram.kinds import ComponentKind, is_monitoring, kind_of
 from simulator.scenarios.mistake import Phrase
 
 __all__ = ["Component", "ComponentKind", "Composition", "Link", "kind_of", "read_compose", "scenario_of_compose"]
@@ -28,16 +31,18 @@ def read_compose(file: BinaryIO, variables: Mapping[str, str] | None = None, nam
     components = [_component(name, service) for name, service in found.items()]
     kinds = {component.name: component.kind for component in components}
     dependencies, routes = links_of(found, kinds), traefik_routes(found)
-    role = roles_of(found, kinds, dependencies)
-    components = [replace(component, role=role[component.name], routes=routes.get(component.name, ())) for component in components]
+    components = [replace(component, routes=routes.get(component.name, ())) for component in with_roles(components, found, dependencies)]
+    while (changed := corrected(components, dependencies)) != components:  # the links of a component count once it is not omitted
+        components = changed
+    remarks += outside_remarks(components, outside_settings(found))
     return Composition(tuple(components), dependencies, tuple(dict.fromkeys(remarks)))
 
 
 def _component(name: str, service: Service) -> Component:
     image, profiles = str(service.get("image") or ""), service.get("profiles") or ()
-    kind = kind_of(image, built="build" in service)
-    kind = kind if kind != "service" else kind_by_name(name)
+    kind, by_name = classified(name, image, built="build" in service)
     return Component(name, image, kind, instances(service), cpus(service), memory_bytes(service),
                      tuple(map(str, profiles)) if isinstance(profiles, list) and "" not in profiles else (),  # "" is always active
                      tuple(map(str, as_mapping(service.get("networks")))),
-                     kind == "service" and is_monitoring(image or name), exposure=exposure(service), reserved_cpus=reserved_cpus(service))
+                     kind == "service" and is_monitoring(image or name), exposure=exposure(service), reserved_cpus=reserved_cpus(service),
+                     by_name=("kind",) if by_name else ())

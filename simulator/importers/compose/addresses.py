@@ -10,8 +10,6 @@ _ADDRESS_SETTING = re.compile(
     r"(?:HOSTS?|HOSTNAME|ADDR|ADDRESS|ADDRESSES|URLS?|URI|ENDPOINTS?|SERVERS?|BROKERS?|NODES?|PEERS?|UPSTREAMS?|SERVICE|SEEDS|POINTS"
     r"|CONNECT)\Z", re.I)
 _CALLER_SETTING = re.compile(r"CORS|ORIGIN|ALLOWED|CALLBACK|REDIRECT|PUBLIC|EXTERNAL_?UR|ADVERTISED|LISTENERS|NO_PROXY|VIRTUAL_HOST", re.I)
-"""Settings that name a service's callers, or its own address."""
-
 _SETTING = re.compile(r"""[\s"'-]*+([\w.-]++)["']?\s*+(?::(?!\S)|:(?=["'])|=)(.*)""")
 
 
@@ -23,18 +21,23 @@ def hosts_in(text: str, expected: bool = False) -> Iterator[str]:
             yield found["host"].lower()
 
 
+def names_callers(setting: str) -> bool:
+    """Whether the setting holds the addresses of a service's callers, or its own."""
+    return _CALLER_SETTING.search(setting) is not None
+
+
 def hosts_in_setting(name: str, value: str) -> Iterator[str]:
     """The hosts that a setting, such as an environment variable, tells its service to call."""
-    if not _CALLER_SETTING.search(name):
+    if not names_callers(name):
         yield from hosts_in(value, _ADDRESS_SETTING.search(name) is not None)
 
 
-def hosts_in_file(text: str) -> Iterator[str]:
-    """The hosts in a configuration file, such as nginx.conf, application.yaml or a properties file. Keys and comments are skipped."""
+def settings_in_file(text: str) -> Iterator[tuple[str, str]]:
+    """The key, if any, and the value of each line of a file such as nginx.conf or application.yaml. Comments are skipped."""
     for line in text.splitlines():
         if not line.lstrip().startswith(("#", "//", ";")):
             setting = _SETTING.match(line)
-            yield from hosts_in_setting(setting[1], setting[2]) if setting else hosts_in(line)
+            yield (setting[1], setting[2]) if setting else ("", line)
 
 
 def command_text(command: object) -> str:

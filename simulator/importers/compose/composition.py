@@ -10,8 +10,9 @@ from simulator.importers.former_names import former_fields
 from simulator.scenarios.mistake import Phrase
 
 Evidence = Literal["depends_on", "links", "environment", "command", "labels", "networks"]
-Role = Literal["server", "worker", "job", "infrastructure", "external"]
-"""A worker consumes messages. A job runs once or on a schedule. An external component is only known by its address."""
+Role = Literal["server", "worker", "job", "infrastructure", "external", "standby"]
+"""A worker consumes messages. A job runs once or on a schedule. An external component is only known by its address.
+A standby component is the target of routes that send it no requests."""
 
 
 class Exposure(IntEnum):
@@ -42,6 +43,7 @@ class Component:
     expects_calls: a Kubernetes Service selects it, so it has callers even if the file names none.
     options: further options of the diagram's component, such as `autoscaling`.
     guessed: the options that the file does not determine, besides cores and service times.
+    by_name: the fields (`kind`, `role`) that only a word in its name or image suggests.
     """
 
     name: str
@@ -60,16 +62,23 @@ class Component:
     expects_calls: bool = False
     options: Mapping[str, Mapping[str, float]] = field(default_factory=dict, hash=False)
     guessed: tuple[str, ...] = ()
+    by_name: tuple[str, ...] = ()
+
+    @property
+    def is_omitted(self) -> bool:
+        """Whether the component is off the request path or does not start by default."""
+        return self.monitoring or bool(self.profiles) or self.instances < 1 or self.role in ("job", "infrastructure")
 
 
 @former_fields(said="evidence")
 @dataclass(frozen=True)
 class Link:
-    """A dependency of `source` on `target`. `evidence` lists the settings that imply it."""
+    """A dependency of `source` on `target`. `evidence` lists the settings that imply it, and `schemes` those of its URLs."""
 
     source: str
     target: str
     evidence: tuple[Evidence, ...]
+    schemes: tuple[str, ...] = ()
 
     @property
     def is_call(self) -> bool:

@@ -2,12 +2,12 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 
 from simulator.importers.compose.addresses import command_text
-from simulator.importers.compose.composition import Exposure, Link, Role
+from simulator.importers.compose.composition import Component, Exposure, Link
 from simulator.importers.compose.roles import role_of
 from simulator.importers.compose.services import Service, as_mapping
-from simulator.importers.diagram.kinds import ComponentKind
 
 _LOOPBACK = ("127.", "[::1]", "::1", "localhost")
 _UNRESOLVED = re.compile(r"\$\{\w+\}")
@@ -30,24 +30,32 @@ def _exposure(port: object) -> Exposure:
     return Exposure.PUBLIC if published and not address.startswith(_LOOPBACK) else Exposure.LOCAL
 
 
-def roles_of(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind], links: Sequence[Link]) -> dict[str, Role]:
-    """The role of each service. What the file states counts for more than what a name suggests."""
-    completed = {name for service in services.values() for name, options in as_mapping(service.get("depends_on")).items()
-                 if as_mapping(options).get("condition") == "service_completed_successfully"}
+def with_roles(components: Sequence[Component], services: Mapping[str, Service], links: Sequence[Link]) -> list[Component]:
+    """The components with their roles. What the file states counts for more than what a name suggests."""
+    awaited = {(name, str(as_mapping(options).get("condition"))) for service in services.values()
+               for name, options in as_mapping(service.get("depends_on")).items()}
     addressed, needed = {link.target for link in links if link.is_call}, {link.target for link in links}
-    found: dict[str, Role] = {}
-    for name, service in services.items():
+    found = []
+    for component in components:
+        name, service = component.name, services[component.name]
         command = f"{command_text(service.get('entrypoint'))} {command_text(service.get('command'))}".strip()
-        role = role_of(name, str(service.get("image") or ""), command)
+        restarts = _always_restarts(service)
+        role, by_name = role_of(name, component.image, command, restarts)
         listens = name in addressed or bool(service.get("ports") or service.get("expose"))
-        if name in completed or str(as_mapping(service.get("deploy")).get("mode")).endswith("-job"):
-            role = "job"
-        elif role == "job" and (listens or (kinds[name] != "service" and not command)):
-            role = "server"
-        elif role == "server" and kinds[name] == "service" and not listens and name not in needed and _never_restarts(service):
-            role = "job"
-        found[name] = role
+        stays = (restarts and name in needed) or (name, "service_healthy") in awaited
+        if (name, "service_completed_successfully") in awaited or str(as_mapping(service.get("deploy")).get("mode")).endswith("-job"):
+            role, by_name = "job", False
+        elif role == "job" and (listens or (by_name and stays) or (component.kind != "service" and not command)):
+            role, by_name = "server", False
+        elif role in ("server", "job") and component.kind == "service" and not listens and name not in needed and _never_restarts(service):
+            role, by_name = "job", False
+        found.append(replace(component, role=role, by_name=(*component.by_name, "role") if by_name else component.by_name))
     return found
+
+
+def _always_restarts(service: Service) -> bool:
+    policy = as_mapping(as_mapping(service.get("deploy")).get("restart_policy"))
+    return service.get("restart") in ("always", "unless-stopped") or policy.get("condition") == "any"
 
 
 def _never_restarts(service: Service) -> bool:

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator, Mapping
 
-from simulator.importers.compose.addresses import command_text, hosts_in, hosts_in_setting
-from simulator.importers.compose.composition import Evidence, Link
+from simulator.importers.compose.addresses import command_text
+from simulator.importers.compose.composition import Link
+from simulator.importers.compose.references import Reference, links_from, references_in
 from simulator.importers.compose.services import Service, as_mapping
 from simulator.importers.compose.traefik import traefik_routes
 from simulator.importers.diagram.kinds import ComponentKind
@@ -13,20 +14,24 @@ _ORDER: tuple[ComponentKind, ...] = ("proxy", "service", "cache", "queue", "stor
 
 def links(services: Mapping[str, Service], kinds: Mapping[str, ComponentKind]) -> tuple[Link, ...]:
     """One link for each dependent pair, with all the evidence for it."""
-    hosts = _hosts(services)
-    found: dict[tuple[str, str], list[Evidence]] = {}
+    hosts, routes = _hosts(services), traefik_routes(services)
+    found: dict[tuple[str, str], Link] = {}
     for name, service in services.items():
-        for target, evidence in _references(service, hosts):
-            if target in services and target != name and evidence not in found.setdefault((name, target), []):
-                found[name, target].append(evidence)
-    for proxy, routes in traefik_routes(services).items():
-        for target in dict.fromkeys(route.target for route in routes):
-            found.setdefault((proxy, target), []).append("labels")
+        references = [*_references(service, hosts), *(Reference(route.target, "labels") for route in routes.get(name, ()))]
+        found |= {(name, link.target): link for link in links_from(name, references) if link.target in services}
     for first, second in _private_pairs(services):
         if (first, second) not in found and (second, first) not in found:
-            found[(first, second) if _ORDER.index(kinds[first]) <= _ORDER.index(kinds[second]) else (second, first)] = ["networks"]
+            pair = (first, second) if _ORDER.index(kinds[first]) <= _ORDER.index(kinds[second]) else (second, first)
+            found[pair] = Link(*pair, ("networks",))
     positions = {name: position for position, name in enumerate(services)}
-    return tuple(Link(*pair, tuple(found[pair])) for pair in sorted(found, key=lambda pair: (positions[pair[0]], positions[pair[1]])))
+    return tuple(sorted(found.values(), key=lambda link: (positions[link.source], positions[link.target])))
+
+
+def outside_settings(services: Mapping[str, Service]) -> dict[str, list[str]]:
+    """By service, the names of the settings with an address that no service has."""
+    hosts = _hosts(services)
+    return {name: [reference.setting for reference in _references(service, hosts) if reference.target is None]
+            for name, service in services.items()}
 
 
 def _hosts(services: Mapping[str, Service]) -> dict[str, str]:
@@ -39,18 +44,18 @@ def _hosts(services: Mapping[str, Service]) -> dict[str, str]:
     return hosts | {name.lower(): name for name in services}
 
 
-def _references(service: Service, hosts: Mapping[str, str]) -> Iterator[tuple[str, Evidence]]:
+def _references(service: Service, hosts: Mapping[str, str]) -> Iterator[Reference]:
     """The services that a service refers to, each with the setting that does so."""
     for target in as_mapping(service.get("depends_on")):
-        yield target, "depends_on"
+        yield Reference(target, "depends_on")
     linked = [name.partition(":") for name in as_mapping(service.get("links"))]
     for target, _colon, _alias in linked:
-        yield target, "links"
+        yield Reference(target, "links")
     hosts = {**hosts, **{alias.lower(): target for target, _colon, alias in linked if alias}}
     for name, value in as_mapping(service.get("environment")).items():
-        yield from ((hosts[host], "environment") for host in hosts_in_setting(str(name), str(value)) if host in hosts)
-    for command in (service.get("entrypoint"), service.get("command")):
-        yield from ((hosts[host], "command") for host in hosts_in(command_text(command)) if host in hosts)
+        yield from references_in(str(name), str(value), "environment", hosts.get)
+    for key in ("entrypoint", "command"):
+        yield from references_in(key, command_text(service.get(key)), "command", hosts.get)
 
 
 def _private_pairs(services: Mapping[str, Service]) -> Iterator[tuple[str, str]]:

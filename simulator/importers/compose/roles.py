@@ -3,6 +3,7 @@
 import re
 
 from simulator.importers.compose.composition import Role
+from simulator.importers.diagram.kinds import is_monitoring, program_of
 
 
 def _words(alternatives: str) -> re.Pattern[str]:
@@ -19,21 +20,28 @@ _WORKER_NAME = re.compile(
     r"worker|consumer|processor|subscriber|listener|handler|sidekiq|celery|(?<![a-z])(?:jobs?|queue)(?![a-z])", re.I)
 _WORKER_COMMAND = _words(r"(?<!-)worker(?![-=_])|consumer?|sidekiq|resque|rqworker|dramatiq|huey|qcluster|horizon|queue:(?:work|listen)")
 _JOB_NAME = _words(
-    "migrat(?:e|ions?|or)|seed(?:er|s)?|init(?:db|ializer)?|setup|bootstrap|flyway|liquibase|create-?buckets?|crond?|cronjobs?"
-    "|(?:celery)?beat|backups?|tests?|e2e")
+    "migrat(?:e|ions?|or)|seed(?:er|s)?|init(?:db|ializer)?|setup|bootstrap|flyway|liquibase|create-?buckets?|tests?|e2e")
+_SCHEDULER_NAME = _words("crond?|cronjobs?|(?:celery)?beat|backups?")
 _JOB_COMMAND = _words(
     "migrate|db:(?:seed|setup|prepare)|alembic upgrade|db upgrade|flyway|liquibase|collectstatic|loaddata|crond?|supercronic|cron\\.sh"
     "|celery .{0,200} beat|celery beat|schedule:(?:run|work)|pytest")
 
 
-def role_of(name: str, image: str, command: str) -> Role:
-    """The likely role of a container. The caller knows better if the container publishes a port or others have its address."""
-    program = image.partition("@")[0].rpartition("/")[2].partition(":")[0]
+def role_of(name: str, image: str, command: str, restarts: bool) -> tuple[Role, bool]:
+    """The likely role of a container, and whether only its name suggests it. A container that always `restarts` does not run just once."""
+    program = program_of(image)
     last_command = re.split(r"&&|[;\n]", command.strip(" \n;'\""))[-1]  # "migrate && serve" is a server
     if _LOAD_GENERATOR.search(name) or _LOAD_GENERATOR.search(program) or _INFRASTRUCTURE.search(f"{name} {program}"):
-        return "infrastructure"
+        return "infrastructure", not (_LOAD_GENERATOR.fullmatch(program) or _INFRASTRUCTURE.fullmatch(program))
     if _WORKER_COMMAND.search(last_command):
-        return "worker"
-    if _JOB_NAME.search(name) or _JOB_COMMAND.search(re.sub(r"(?<!\S)-\S*", "", last_command)) or program in ("flyway", "liquibase"):
-        return "job"
-    return "worker" if _WORKER_NAME.search(name) else "server"
+        return "worker", False
+    if _JOB_COMMAND.search(re.sub(r"(?<!\S)-\S*", "", last_command)) or program in ("flyway", "liquibase"):
+        return "job", False
+    if _SCHEDULER_NAME.search(name) or (_JOB_NAME.search(name) and not restarts):
+        return "job", True
+    return ("worker", True) if _WORKER_NAME.search(name) else ("server", False)
+
+
+def names_a_tool(text: str) -> bool:
+    """Whether the text has the name of a load generator, or of a tool for monitoring or operations."""
+    return bool(_LOAD_GENERATOR.search(text) or _INFRASTRUCTURE.search(text)) or is_monitoring(text)

@@ -18,10 +18,10 @@ class Rule(NamedTuple):
 
 
 def routes_of(rules: Sequence[Rule]) -> tuple[Route, ...]:
-    """The distinct routes. A path starts with its host only if the host decides between targets."""
-    targets: dict[str, dict[str, set[str]]] = {}  # by path and host
+    """The distinct routes. A path starts with its host only if the host decides between targets or weights."""
+    targets: dict[str, dict[str, set[tuple[str, float]]]] = {}  # by path and host
     for rule in rules:
-        targets.setdefault(rule.path or "/", {}).setdefault(rule.host.lower(), set()).add(rule.target)
+        targets.setdefault(rule.path or "/", {}).setdefault(rule.host.lower(), set()).add((rule.target, rule.weight))
     by_host = any(len({frozenset(names) for names in hosts.values()}) > 1 for hosts in targets.values())
     routes: dict[tuple[str, str], Route] = {}
     for rule in rules:

@@ -6,6 +6,7 @@ from pathlib import Path
 from simulator.importers.compose.composition import Composition, Exposure
 from simulator.importers.compose.diagram import CORES, HIT_SHARE, WORK_MS, Diagram
 from simulator.importers.compose.load import MAX_VISITS
+from simulator.importers.compose.naming import is_omitted_by_name
 from simulator.importers.diagram.bounds import check_diagram
 from simulator.importers.diagram.common import ImportedScenario, Json, Sentence, duration_s, localized, name_list
 from simulator.scenarios.document import FORMAT
@@ -24,7 +25,7 @@ def scenario_of_compose(composition: Composition, name: str, *, cores: Mapping[s
     diagram = Diagram(composition, cores, rate_per_s)
     check_diagram(diagram.components)
     links: Json = {"links": diagram.links} if diagram.links else {}
-    text: list[Sentence] = [(f"source_{composition.source}", {}), *_assumptions(diagram, rate_per_s is None), *_lists(diagram)]
+    text: list[Sentence] = [(f"source_{composition.source}", {}), *_assumptions(diagram, rate_per_s is None), *_lists(diagram, composition)]
     return {
         "format": FORMAT, "system": "architecture", "title": localized(_SENTENCES, [(f"title_{composition.source}", {"name": name[:100]})]),
         "text": localized(_SENTENCES, text), "watch_for": localized(_SENTENCES, [("try", {})]),
@@ -42,7 +43,7 @@ def _assumptions(diagram: Diagram, guessed_rate: bool) -> Iterator[Sentence]:
         yield "timeouts", {}
 
 
-def _lists(diagram: Diagram) -> Iterator[Sentence]:
+def _lists(diagram: Diagram, composition: Composition) -> Iterator[Sentence]:
     """The components and calls that were guessed, approximated or left out."""
     topology, components = diagram.topology, diagram.topology.components
     queues = [name for name, component in components.items() if component.kind == "queue"]
@@ -55,6 +56,9 @@ def _lists(diagram: Diagram) -> Iterator[Sentence]:
         "fractional": [name for name, cpus in diagram.cpus.items() if cpus % 1 and components[name].kind != "service"],
         "per_node": [name for name, component in components.items() if "instances" in component.guessed],
         "guessed_calls": [f"{source} → {target}" for source, target in topology.guessed_links],
+        "named_kinds": [name for name, component in components.items() if "kind" in component.by_name],
+        "named_workers": [name for name, component in components.items() if "role" in component.by_name and component.role == "worker"],
+        "startup_order": [f"{source} → {target}" for source, target in topology.startup_links],
         "task_queues": topology.brokers,
         "no_consumer": [name for name in queues if not topology.callees[name]],
         "several_consumers": [name for name in queues if len(topology.callees[name]) > 1],
@@ -63,6 +67,7 @@ def _lists(diagram: Diagram) -> Iterator[Sentence]:
         "sampled": [name for name in components if diagram.load.shares[name] < 1],
         "jobs": topology.jobs,
         "omitted": topology.omitted,
+        "named_omitted": [component.name for component in composition.components if is_omitted_by_name(component)],
         "cycles": [f"{source} → {target}" for source, target in topology.cyclic_links],
         "idle": [name for name in components if name not in reached]}
     most = _LIST_CHARACTERS // sum(map(bool, lists.values()))

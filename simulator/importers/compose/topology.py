@@ -24,17 +24,21 @@ class Topology:
     jobs, omitted: the names of jobs, and of everything else that is not in the diagram.
     brokers: caches that are used as task queues.
     guessed_links: calls that the file does not state.
+    startup_links: dependencies that are taken for the order of startup, not for calls.
     cyclic_links: calls that were dropped because they would close a cycle.
     """
 
     def __init__(self, composition: Composition):
         self.components = {component.name: replace(component, kind="proxy") if is_http_cache(component) else component
-                           for component in composition.components if not _is_omitted(component)}
+                           for component in composition.components if not component.is_omitted}
         check_components(len(self.components))
         self.jobs = [component.name for component in composition.components if component.role == "job"]
         self.omitted = [component.name for component in composition.components
                         if component.name not in self.components and component.role != "job"]
         self.callees = self._stated(composition.links)
+        self.startup_links = [(link.source, link.target) for link in composition.links
+                              if link.source in self.components and link.target in self.components
+                              and self.components[link.source].kind in _SERVERS and not any(self._called(link, {link.target}))]
         guesses = add_guesses(self.components, self.callees)
         self.brokers = self._find_brokers()
         consumers = {name: self._detach_consumers(name) for name, component in self.components.items() if component.kind == "queue"}
@@ -108,7 +112,8 @@ class Topology:
         """
         callers = [self.components[name] for name in self.callers(queue)]
         workers = [caller.name for caller in callers if caller.role == "worker"]
-        idle = [caller.name for caller in callers if not self.callers(caller.name) and caller.exposure != Exposure.PUBLIC]
+        idle = [caller.name for caller in callers
+                if not self.callers(caller.name) and caller.exposure != Exposure.PUBLIC and caller.role != "standby"]
         if len(workers) == len(callers):
             workers = [name for name in workers if name in idle]
         consumers = workers or (idle if len(idle) < len(callers) else [])
@@ -143,7 +148,7 @@ class Topology:
         proxied = self.reachable(target for proxy in public if proxy.kind == "proxy" for target in self.callees[proxy.name])
         called = {target for targets in self.callees.values() for target in targets}
         roots = [component for component in candidates if component.name not in called]
-        servers = [component for component in roots if component.role != "worker"]
+        servers = [component for component in roots if component.role not in ("worker", "standby")]
         entries = ([component for component in public if component.name not in proxied]
                    or [component for component in servers if component.exposure] or servers or roots)
         if not entries:
@@ -154,11 +159,6 @@ class Topology:
 def is_http_cache(component: Component) -> bool:
     """Whether the component is Varnish, which stands in front of a service instead of beside it."""
     return "varnish" in (component.image or component.name).lower() and component.kind in ("cache", "proxy")
-
-
-def _is_omitted(component: Component) -> bool:
-    """Whether the service is off the request path or does not start by default."""
-    return component.monitoring or bool(component.profiles) or component.instances < 1 or component.role in ("job", "infrastructure")
 
 
 def _reachable(starts: Iterable[str], callees: Callees) -> set[str]:

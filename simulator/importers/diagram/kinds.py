@@ -33,13 +33,18 @@ def _untagged(image: str) -> str:
     return name if colon < 0 else name[:colon]
 
 
+def program_of(image: str) -> str:
+    """The name of an image in lower case, without registry, owner and tag."""
+    return _untagged(image.lower()).removesuffix("/server").rsplit("/", 1)[-1].replace("_", "-")
+
+
 def kind_of(image: str, built: bool = False) -> ComponentKind:
     """The kind of an image such as "bitnami/postgresql:16", "redis" or "${VALKEY_IMAGE}". Unknown images are services.
 
     If the image is `built` locally, only its first word counts: "postgres-with-words" is a database, but "reader-for-kafka" is not a
     queue.
     """
-    name = _untagged(image.lower()).removesuffix("/server").rsplit("/", 1)[-1].replace("_", "-")
+    name = program_of(image)
     if _TOOLS.search(name):
         return "service"
     words = re.findall(r"[a-z0-9]+", name)

@@ -24,7 +24,7 @@ class Cluster:
         self.manifests = manifests
         self.missing_services: list[str] = []
         self.missing_settings: list[str] = []
-        self.ignored_autoscalers: list[str] = []
+        self._autoscalers: list[tuple[str, str | None]] = []
         self._names = Names(limit=_MAX_NAME_LENGTH)
         found = workloads(manifests)
         namesakes = Counter(name for _namespace, name in {(workload.manifest.namespace, workload.manifest.name) for workload in found})
@@ -41,13 +41,23 @@ class Cluster:
         self._targets: dict[Manifest, str | None] = {}
         self._selections = Counter(name for service in self._services.values() for name in self._pods_of(service))
         self.components = self._components()
-        self.sidecars = [sidecar for name, workload in self.workloads.items() if self.serves(name) for sidecar in workload.sidecars]
         for service in self._services.values():
             if (pods := self._pods_of(service)) and all(self._selections[name] == 1 for name in pods):
                 self._target(service)  # versions of one service belong together, even if no manifest has its address
             is_exposed = string(service.body, "spec", "type") in ("LoadBalancer", "NodePort") or field(service.body, "spec", "externalIPs")
             if is_exposed and (target := self._target(service)):
                 self.components[target] = replace(self.components[target], exposure=Exposure.PUBLIC)
+
+    @property
+    def sidecars(self) -> list[str]:
+        """The containers that run beside the simulated ones."""
+        return [sidecar for name, workload in self.workloads.items() if self.serves(name) for sidecar in workload.sidecars]
+
+    @property
+    def ignored_autoscalers(self) -> list[str]:
+        """The autoscalers that do not scale a service by its CPU usage."""
+        scaled = {name for name, component in self.components.items() if component.kind == "service" and "autoscaling" in component.options}
+        return [name for name, target in self._autoscalers if target not in scaled]
 
     def of_kind(self, *kinds: str) -> list[Manifest]:
         """The objects of these kinds."""
@@ -60,8 +70,7 @@ class Cluster:
 
     def serves(self, name: str) -> bool:
         """Whether the component runs and can be on the path of a request."""
-        component = self.components[name]
-        return component.role not in ("job", "infrastructure") and not component.monitoring and component.instances > 0
+        return not self.components[name].is_omitted
 
     def resolve(self, host: str, namespace: str) -> str | None:
         """The component that a pod in `namespace` reaches at a DNS name: [pod.]service[.namespace[.svc.cluster.local]]."""
@@ -90,8 +99,7 @@ class Cluster:
             target = self._by_name.get((autoscaler.namespace, string(autoscaler.body, "spec", "scaleTargetRef", "name").lower()))
             if target:
                 found[target] = with_autoscaler(found[target], autoscaler)
-            if not target or "autoscaling" not in found[target].options:
-                self.ignored_autoscalers.append(autoscaler.name)
+            self._autoscalers.append((autoscaler.name, target if autoscaler.kind == "HorizontalPodAutoscaler" else None))
         return found
 
     def _pods_of(self, service: Manifest) -> list[str]:
@@ -125,6 +133,7 @@ class Cluster:
             if alias and mapping(alias.body, "spec", "selector"):
                 return self._target(alias)
         kinds: list[ComponentKind] = [kind_of(service.name), kind_by_name(service.name), "store" if ".rds." in host else "service"]
-        name = self.add(service.name, "external", next((kind for kind in kinds if kind not in ("service", "proxy")), kinds[-1]))
-        self.components[name] = replace(self.components[name], role="external")
+        kind = next((kind for kind in kinds if kind not in ("service", "proxy")), kinds[-1])
+        name = self.add(service.name, "external", kind)
+        self.components[name] = replace(self.components[name], role="external", by_name=() if kind == "service" else ("kind",))
         return name

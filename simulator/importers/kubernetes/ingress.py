@@ -3,10 +3,12 @@
 import re
 from collections.abc import Iterator
 from dataclasses import replace
+from itertools import chain
 
-from simulator.importers.compose.composition import Component, Exposure
+from simulator.importers.compose.composition import Exposure
 from simulator.importers.compose.rules import Rule, routes_of
 from simulator.importers.diagram.common import Json
+from simulator.importers.kubernetes.canaries import selects_requests, split
 from simulator.importers.kubernetes.cluster import Cluster
 from simulator.importers.kubernetes.manifests import Manifest, entries, field, string
 from simulator.importers.kubernetes.quantities import quantity
@@ -15,27 +17,47 @@ _CONTROLLER = re.compile(r"ingress-nginx/controller|nginx-ingress|haproxy-ingres
 _MAX_MATCHES = 16
 
 
-def with_ingress(cluster: Cluster) -> tuple[Component, ...]:
-    """All components, with a load balancer for each Ingress or Gateway. An ingress controller in the manifests serves every Ingress."""
-    controller = next((name for name, component in cluster.components.items() if _CONTROLLER.search(component.image)), None)
-    rules: dict[tuple[str, str], list[Rule]] = {}
-    for manifest in cluster.of_kind("Ingress", "HTTPRoute", "GRPCRoute", "VirtualService"):
-        if manifest.kind == "Ingress":
-            key, written = ((controller, "controller") if controller else (manifest.name, "ingress")), _of_ingress(manifest)
-        elif gateway := _gateway(manifest):
-            key, written = (gateway, "gateway"), _of_route(manifest)
-        else:
-            continue
-        for rule in written:
-            if target := cluster.resolve(rule.target, manifest.namespace):
-                rules.setdefault(key, []).append(rule._replace(target=target))
+class Routing:
+    """The rules of all Ingresses and Gateways. An ingress controller in the manifests serves every Ingress.
+
+    targets: the components that rules lead to. selective_canaries, unmatched_canaries: names for the import's remarks.
+    """
+
+    def __init__(self, cluster: Cluster):
+        self._cluster = cluster
+        self._controller = next((name for name, component in cluster.components.items() if _CONTROLLER.search(component.image)), None)
+        self._rules: dict[tuple[str, str], list[Rule]] = {}
+        ingresses, unmatched = split({ingress: self._resolved(ingress, _of_ingress(ingress)) for ingress in cluster.of_kind("Ingress")})
+        for ingress, rules in ingresses.items():
+            self._rules.setdefault((self._controller, "controller") if self._controller else (ingress.name, "ingress"), []).extend(rules)
+        for route in cluster.of_kind("HTTPRoute", "GRPCRoute", "VirtualService"):
+            if gateway := _gateway(route):
+                self._rules.setdefault((gateway, "gateway"), []).extend(self._resolved(route, _of_route(route)))
+        self.targets = {rule.target for rule in chain(*self._rules.values(), (rule for _ingress, rule in unmatched))}
+        self.selective_canaries = [ingress.name for ingress in cluster.of_kind("Ingress") if selects_requests(ingress)]
+        self.unmatched_canaries = [ingress.name for ingress, _rule in unmatched]
+
+    def add_balancers(self) -> None:
+        """Add a load balancer to the cluster for each Ingress or Gateway. Targets that get no requests become standby components."""
+        cluster, idle = self._cluster, set(self.targets)
+        for (name, noun), rules in self._rules.items():
+            used = [rule for rule in rules if cluster.serves(rule.target) and rule.target != self._controller and rule.weight]
+            if routes := routes_of(used):
+                proxy = cluster.components[name if noun == "controller" else cluster.add(name, noun, "proxy")]
+                cluster.components[proxy.name] = replace(proxy, kind="proxy", role="server", exposure=Exposure.PUBLIC, routes=routes)
+                idle -= {proxy.name, *(route.target for route in routes)}
+        for name in idle:
+            if cluster.components[name].role == "server":
+                cluster.components[name] = replace(cluster.components[name], role="standby")
+
+    def _resolved(self, manifest: Manifest, rules: Iterator[Rule]) -> list[Rule]:
+        found = []
+        for rule in rules:
+            if target := self._cluster.resolve(rule.target, manifest.namespace):
+                found.append(rule._replace(target=target))
             else:
-                cluster.missing_services.append(rule.target)
-    for (name, noun), found in rules.items():
-        if routes := routes_of([rule for rule in found if cluster.serves(rule.target) and rule.target != controller and rule.weight]):
-            proxy = cluster.components[name if noun == "controller" else cluster.add(name, noun, "proxy")]
-            cluster.components[proxy.name] = replace(proxy, kind="proxy", role="server", exposure=Exposure.PUBLIC, routes=routes)
-    return tuple(cluster.components.values())
+                self._cluster.missing_services.append(rule.target)
+        return found
 
 
 def _of_ingress(ingress: Manifest) -> Iterator[Rule]:

@@ -5,11 +5,14 @@ Values are only searched for the names of Services. None of them reaches the res
 
 import base64
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
+from functools import partial
 
-from simulator.importers.compose.addresses import command_text, hosts_in, hosts_in_file, hosts_in_setting
-from simulator.importers.compose.composition import Evidence, Exposure, Link
+from simulator.importers.compose.addresses import command_text, settings_in_file
+from simulator.importers.compose.composition import Exposure, Link
 from simulator.importers.compose.expansion import Budget
+from simulator.importers.compose.naming import corrected
+from simulator.importers.compose.references import Reference, links_from, references_in
 from simulator.importers.diagram.common import Json
 from simulator.importers.diagram.kinds import is_monitoring
 from simulator.importers.kubernetes.cluster import Cluster
@@ -21,16 +24,24 @@ _SERVICE_HOST = "_SERVICE_HOST"
 """Kubernetes defines such a variable for every Service."""
 
 
-def links(cluster: Cluster, budget: Budget) -> tuple[Link, ...]:
-    """One link for each pair of a caller and a callee."""
-    reader = _Reader(cluster, budget)
-    found: dict[tuple[str, str], dict[Evidence, None]] = {}
-    for name, workload in cluster.workloads.items():
-        for target, evidence in reader.references(name, workload) if cluster.serves(name) else ():
-            found.setdefault((name, target), {})[evidence] = None
-    for pair in _allowed(cluster):
-        found.setdefault(pair, {})["networks"] = None
-    return tuple(Link(source, target, tuple(evidence)) for (source, target), evidence in found.items() if source != target)
+def links(cluster: Cluster, budget: Budget, routed: Collection[str]) -> tuple[tuple[Link, ...], dict[str, list[str]]]:
+    """One link for each pair of a caller and a callee, and by workload the settings whose addresses lead to no component.
+
+    Also corrects the components that the links, or the routes to those in `routed`, show to be misclassified.
+    """
+    reader, allowed = _Reader(cluster, budget), list(_allowed(cluster))
+    read: dict[str, list[Reference]] = {}
+    while True:  # a workload that turns out to be a server has calls of its own
+        read |= {name: list(reader.references(name, workload)) for name, workload in cluster.workloads.items()
+                 if name not in read and cluster.serves(name)}
+        references = {name: list(read.get(name, ())) for name in cluster.workloads}
+        for source, target in allowed:
+            references[source].append(Reference(target, "networks"))
+        found = tuple(link for name, own in references.items() for link in links_from(name, own))
+        before = cluster.components
+        cluster.components = {component.name: component for component in corrected(list(before.values()), found, routed)}
+        if cluster.components == before:
+            return found, {name: [reference.setting for reference in own if reference.target is None] for name, own in read.items()}
 
 
 class _Reader:
@@ -39,11 +50,12 @@ class _Reader:
     def __init__(self, cluster: Cluster, budget: Budget):
         self._cluster, self._budget = cluster, budget
         self._data = {(source.kind, source.namespace, source.name): _data(source) for source in cluster.of_kind("ConfigMap", "Secret")}
-        self._targets: dict[tuple[str, str, str], list[str]] = {}
+        self._references: dict[tuple[str, str, str], list[Reference]] = {}
 
-    def references(self, name: str, workload: Workload) -> Iterator[tuple[str, Evidence]]:
-        """The components whose addresses the workload has."""
+    def references(self, name: str, workload: Workload) -> Iterator[Reference]:
+        """The addresses that the workload has."""
         namespace = workload.manifest.namespace
+        resolve = partial(self._cluster.resolve, namespace=namespace)
         containers = [container for container in workload.containers if not is_monitoring(string(container, "image"))]
         sources = dict.fromkeys(_mounted(workload, containers))
         for container in containers:
@@ -51,23 +63,27 @@ class _Reader:
                         for kind, key in (("ConfigMap", "configMapRef"), ("Secret", "secretRef")) if key in source}
             variables = self._variables(container, namespace)
             for setting, value in variables.items():
-                yield from ((target, "environment") for target in self._resolved(hosts_in_setting(setting, value), namespace))
+                yield from references_in(setting, value, "environment", resolve)
             command = self._expanded(f"{command_text(container.get('command'))} {command_text(container.get('args'))}", variables)
-            yield from ((target, "command") for target in self._resolved(hosts_in(command), namespace))
+            yield from references_in("command", command, "command", resolve)
         for kind, source in sources:
-            yield from ((target, "environment") for target in self._listed(name, (kind, namespace, source)))
+            yield from self._listed(name, (kind, namespace, source))
 
-    def _listed(self, name: str, key: tuple[str, str, str]) -> list[str]:
-        """The components that `name` calls among those in a whole ConfigMap or Secret."""
-        if key not in self._targets:
-            hosts = (host for setting, value in self._values(key).items()
-                     for host in (hosts_in_file(value) if "\n" in value.strip() else hosts_in_setting(setting, value)))
-            self._targets[key] = self._resolved(hosts, key[1])
-        targets, components = self._targets[key], self._cluster.components
-        self._budget.take(len(targets))
-        if name in targets and components[name].exposure == Exposure.NONE:  # a directory of all services does not say who calls whom
-            return [target for target in targets if components[target].kind not in ("service", "proxy")]
-        return targets
+    def _listed(self, name: str, key: tuple[str, str, str]) -> list[Reference]:
+        """The addresses that `name` calls among those in a whole ConfigMap or Secret. One in a file is reported by the file's name."""
+        if key not in self._references:
+            resolve = partial(self._cluster.resolve, namespace=key[1])
+            self._references[key] = list(dict.fromkeys(
+                reference._replace(setting="" if reference.target else entry) for entry, text in self._values(key).items()
+                for setting, value in (settings_in_file(text) if "\n" in text.strip() else [(entry, text)])
+                for reference in references_in(setting, value, "environment", resolve)))
+        found, components = self._references[key], self._cluster.components
+        self._budget.take(len(found))
+        if components[name].exposure == Exposure.NONE and any(reference.target == name for reference in found):
+            # A directory of all services does not say who calls whom.
+            return [reference for reference in found
+                    if not reference.target or components[reference.target].kind not in ("service", "proxy")]
+        return found
 
     def _values(self, key: tuple[str, str, str]) -> dict[str, str]:
         if key not in self._data:
@@ -95,10 +111,6 @@ class _Reader:
             return found
 
         return _VARIABLE.sub(value, text)
-
-    def _resolved(self, hosts: Iterator[str], namespace: str) -> list[str]:
-        targets = (self._cluster.resolve(host, namespace) for host in dict.fromkeys(hosts))
-        return list(dict.fromkeys(filter(None, targets)))
 
 
 def _data(source: Manifest) -> dict[str, str]:

@@ -27,7 +27,7 @@ def with_autoscaler(component: Component, autoscaler: Manifest) -> Component:
     most = max(least, count(spec.get("maxReplicas")) or least)
     component = replace(component, instances=min(max(component.instances, least), most))
     target = _cpu_target(spec, component.reserved_cpus or component.cpus)
-    if component.kind != "service" or not target:
+    if not target:
         return component
     options = _bounded({"min_instances": least, "max_instances": most, **target, **_behavior(mapping(spec, "behavior"))})
     return replace(component, options={**component.options, "autoscaling": options})
@@ -58,7 +58,7 @@ def _behavior(behavior: Json) -> Options:
 
 def with_rollout(component: Component, workload: Manifest) -> Component:
     """The component with the `rollout` of its update strategy and shutdown settings."""
-    if component.kind != "service" or workload.kind in ("Pod", "ReplicaSet", "ReplicationController"):
+    if workload.kind in ("Pod", "ReplicaSet", "ReplicationController"):
         return component
     pod = mapping(pod_template(workload), "spec")
     strategy, replicas = mapping(workload.body, "spec", "strategy"), component.instances

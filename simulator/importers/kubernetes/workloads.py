@@ -9,9 +9,10 @@ from functools import cached_property
 from simulator.engine.words import N_
 from simulator.importers.compose.addresses import command_text
 from simulator.importers.compose.composition import Component, Role
+from simulator.importers.compose.naming import classified
 from simulator.importers.compose.roles import role_of
 from simulator.importers.diagram.common import Json
-from simulator.importers.diagram.kinds import is_monitoring, kind_by_name, kind_of
+from simulator.importers.diagram.kinds import is_monitoring, kind_of
 from simulator.importers.kubernetes.manifests import WORKLOADS, Manifest, entries, field, mapping, pod_template, string
 from simulator.importers.kubernetes.quantities import count, cpus, memory_bytes
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -59,26 +60,28 @@ class Workload:
         """The workload as a component called `name`. `selected`: a Service selects its pods."""
         main, manifest = self.containers[0], self.manifest
         image = string(main, "image")
-        kind = kind_of(image)
-        kind = kind if kind != "service" else kind_by_name(manifest.name)
+        (kind, kind_is_guess), (role, role_is_guess) = classified(manifest.name, image), self._role(selected)
         per_node = manifest.kind == "DaemonSet"
         replicas = self.pods or count(field(manifest.body, *(("status", "desiredNumberScheduled") if per_node else ("spec", "replicas"))))
         return Component(
             name, image, kind, 1 if replicas is None else replicas, cpus(field(main, "resources", "limits", "cpu")),
             memory_bytes(field(main, "resources", "limits", "memory")), (), (),
-            kind == "service" and (is_monitoring(image) or is_monitoring(manifest.name)), self._role(selected),
+            kind == "service" and (is_monitoring(image) or is_monitoring(manifest.name)), role,
             reserved_cpus=cpus(field(main, "resources", "requests", "cpu")), expects_calls=selected,
-            guessed=("instances",) if per_node and replicas is None else ())
+            guessed=("instances",) if per_node and replicas is None else (),
+            by_name=tuple(name for name, is_guess in (("kind", kind_is_guess), ("role", role_is_guess)) if is_guess))
 
-    def _role(self, selected: bool) -> Role:
+    def _role(self, selected: bool) -> tuple[Role, bool]:
+        """The role, and whether only the name suggests it."""
         manifest, main = self.manifest, self.containers[0]
         ends = string(self.template, "spec", "restartPolicy") in ("Never", "OnFailure") and not selected
         if manifest.kind in ("Job", "CronJob") or ends or "helm.sh/hook" in mapping(manifest.body, "metadata", "annotations"):
-            return "job"
+            return "job", False
         if manifest.namespace == "kube-system" or (manifest.kind == "DaemonSet" and not selected):
-            return "infrastructure"
-        role = role_of(manifest.name, string(main, "image"), f"{command_text(main.get('command'))} {command_text(main.get('args'))}")
-        return "server" if role == "job" and selected else role
+            return "infrastructure", False
+        command = f"{command_text(main.get('command'))} {command_text(main.get('args'))}"
+        role, by_name = role_of(manifest.name, string(main, "image"), command, restarts=True)
+        return ("server", False) if role == "job" and selected else (role, by_name)
 
 
 def workloads(manifests: Sequence[Manifest]) -> list[Workload]:
