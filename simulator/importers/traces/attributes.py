@@ -14,14 +14,15 @@ from simulator.importers.traces.span import Peer, SpanKind
 _FAILED = ("error", "otel.status_code", "status.code")
 _STATUS = ("http.status_code", "http.response.status_code")
 _ROUTE = ("http.route", "http.target", "url.path", "http.path", "http.url", "url.full")
+_TEMPLATE = ("url.template", "http.route")
 _NAMED = ("service.peer.name", "peer.service", "server.address", "net.peer.name", "http.url", "url.full", "peer.hostname")
 _SYSTEMS: dict[str, ComponentKind] = {"db.system.name": "store", "db.system": "store", "db.type": "store", "messaging.system": "queue"}
 _OTHERS = ("service.name", "span.kind", "lc", "sa", "ca", "ma", "sampler.type", "sampler.param", "w3c.tracestate")
 
-READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_NAMED, *_SYSTEMS, *_OTHERS))
+READ = frozenset((*_FAILED, *_STATUS, *_ROUTE, *_TEMPLATE, *_NAMED, *_SYSTEMS, *_OTHERS))
 """The names of all attributes that any reader uses."""
 
-_HOST = re.compile(r"(?:\w+://)?(?:[^/@]*@)?([^/:?,]+)")
+_HOST = re.compile(r"(?:\w+://)?(?:[^/?#]*@)?([^/:?,]+)")
 _PATH = re.compile(r"(?:\w+://[^/?]*)?([^?#]*)")
 _NO_NAME = re.compile(r"[\d.]+|localhost|[^\[\]]*+[\[\]].*|", re.S)
 _THRESHOLD = re.compile(r"(?:^|,)\s*ot=(?:[^,;]*;)*?(?:th:([0-9a-f]{1,14})|p:(\d\d?))\s*(?:[,;]|$)", re.I)
@@ -54,6 +55,11 @@ def sampling(tags: Mapping[str, object], trace_state: object = "") -> float:
     return probability if MIN_SAMPLING_RATE <= probability <= 1 else 0.0
 
 
+def route_template(tags: Mapping[str, object]) -> str:
+    """The route template that the attributes state; empty if they have only the actual path."""
+    return _route(tags, _TEMPLATE)
+
+
 def span_kind(value: object) -> SpanKind:
     """Parse a span kind: a name in any case (including SPAN_KIND_SERVER) or OpenTelemetry's number."""
     return _KINDS.get(str(value).lower().removeprefix("span_kind_").removesuffix(".0"), "internal")
@@ -65,8 +71,8 @@ def _failed(tags: Mapping[str, object]) -> bool:
     return any(str(tags.get(name, "")).startswith("5") for name in _STATUS)
 
 
-def _route(tags: Mapping[str, object]) -> str:
-    value = next((scalar(tags[name]) for name in _ROUTE if tags.get(name)), "")
+def _route(tags: Mapping[str, object], names: tuple[str, ...] = _ROUTE) -> str:
+    value = next((scalar(tags[name]) for name in names if tags.get(name)), "")
     path = _PATH.match(value)
     return path[1] if path else ""
 

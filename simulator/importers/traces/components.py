@@ -15,6 +15,11 @@ def is_service(graph: CallGraph, service: str) -> bool:
     return graph.kinds[service] in ("service", "proxy")
 
 
+def is_external(graph: CallGraph, service: str) -> bool:
+    """Whether the component is a service without spans of its own, such as a third-party API."""
+    return service in graph.uninstrumented and is_service(graph, service)
+
+
 def consumers(graph: CallGraph, key: EndpointKey) -> list[EndpointKey]:
     """The service endpoints that consume the messages sent to `key`; none unless that is an endpoint of a broker."""
     deliveries = graph.endpoints[key].async_calls if graph.kinds[key[0]] == "queue" else ()

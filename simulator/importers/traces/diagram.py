@@ -9,7 +9,7 @@ from simulator.engine.clock import MS, S
 from simulator.importers.diagram.common import Json
 from simulator.importers.diagram.steps import parallel, sequential
 from simulator.importers.traces.capacity import Capacity, Load, given_capacity, guessed_capacity
-from simulator.importers.traces.components import is_service
+from simulator.importers.traces.components import is_external, is_service
 from simulator.importers.traces.distributions import NO_TIME, SHORTEST_MS, distribution, option_ms
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
@@ -53,6 +53,8 @@ class Diagram:
 
     def _capacity(self, service: str, work: Iterable[tuple[Sequence[Sample], Sequence[float]]]) -> tuple[Capacity, list[str]]:
         """The capacity for (samples, their times in ns) of each step of work, and the options that are guessed."""
+        if is_external(self._graph, service) and service not in self._cores:
+            return Capacity(1, work=0.0, pause=1.0), ["cores"]
         pairs = [(sample.per_s, time / S) for samples, times in work for sample, time in zip(samples, times, strict=True) if time]
         per_s, seconds = np.array(pairs).reshape(-1, 2).T
         concurrency = float(per_s @ seconds)

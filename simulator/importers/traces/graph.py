@@ -53,12 +53,16 @@ class CallGraph:
     kinds: the kind of each component; any with spans of its own is a service.
     duration_ns: from the start of the first request to the start of the last.
     remarks: caveats for the user.
+    starts_ns: the start of each request, in ascending order.
+    uninstrumented: the components that appear only in their callers' spans.
     """
 
     endpoints: dict[EndpointKey, Endpoint]
     kinds: dict[str, ComponentKind]
     duration_ns: int
     remarks: tuple[Phrase, ...]
+    starts_ns: Samples = field(default_factory=lambda: np.zeros(0, np.int64))
+    uninstrumented: frozenset[str] = frozenset()
 
     def links(self) -> dict[tuple[str, str], int]:
         """The number of calls and messages by (caller, callee), excluding calls within a component."""
@@ -85,7 +89,8 @@ def call_graph(spans: Iterable[Span], peers: bool = True) -> CallGraph:
     sentence = N_("Spans with a missing parent, treated as root spans: {count:,}.")
     return CallGraph(endpoints, {service: visits.kinds.get(service, "service") for service in services},
                      roots[-1].start_ns - roots[0].start_ns if roots else 0,
-                     (Phrase(sentence, count=orphans),) if orphans else ())
+                     (Phrase(sentence, count=orphans),) if orphans else (),
+                     np.array([root.start_ns for root in roots], np.int64), frozenset(visits.kinds))
 
 
 def _endpoint(key: EndpointKey, visits: list[Visit]) -> Endpoint:

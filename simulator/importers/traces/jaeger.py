@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import parse_attributes, sampling, span_kind
+from simulator.importers.traces.attributes import parse_attributes, route_template, sampling, span_kind
 from simulator.importers.traces.fields import (
     dictionaries,
     dictionary,
@@ -49,7 +49,8 @@ def _span(data: dict[str, object], process: dict[str, object]) -> Span:
     parent, links = _references(data, trace)
     failed, route, peer = parse_attributes(tags, kind)
     return Span(trace, _id(data, "span"), parent, name(process.get("serviceName")) or "unknown",
-                name(data.get("operationName")), kind, *interval(start, duration), failed, links, route, peer, sampling(tags))
+                name(data.get("operationName")), kind, *interval(start, duration), failed, links, route, peer, sampling(tags),
+                route_template(tags))
 
 
 def _id(data: dict[str, object], of: str) -> str:

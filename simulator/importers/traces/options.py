@@ -13,7 +13,7 @@ MAX_CORES = 100_000
 MIN_SAMPLING_RATE = 1e-6
 
 Cores = int | str | Mapping[str, int] | None
-"""A number for every service, or numbers by service: 4, {"orders": 4}, or the text "4", "orders=4, db=8" or "2, orders=4"."""
+"""A number for every instrumented service, or numbers by service: 4, {"orders": 4}, or the text "4", "orders=4, db=8" or "2, orders=4"."""
 SamplingRate = float | str | None
 """The fraction of requests that were traced: 0.1, or the text "0.1", "10%" or "1/10"."""
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import parse_attributes, sampling, span_kind
+from simulator.importers.traces.attributes import parse_attributes, route_template, sampling, span_kind
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, interval, name, nanoseconds
 from simulator.importers.traces.span import Span
 
@@ -32,4 +32,4 @@ def _span(data: dict[str, object], service: str) -> Span:
     links = tuple((hexadecimal(link.get("traceId")), hexadecimal(link.get("spanId"))) for link in dictionaries(data.get("links")))
     return Span(hexadecimal(data.get("traceId")), hexadecimal(data.get("spanId")), hexadecimal(data.get("parentSpanId")), service,
                 name(data.get("name")), kind, *interval(start, (end or 0) - (start or 0)), failed, links, route, peer,
-                sampling(tags, data.get("traceState")))
+                sampling(tags, data.get("traceState")), route_template(tags))

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from pathlib import Path
+from typing import NamedTuple
 
 from simulator.engine.clock import MS, S
 from simulator.importers.diagram.bounds import check_diagram
@@ -16,12 +17,14 @@ from simulator.importers.diagram.common import (
     name_list,
     rounded,
 )
-from simulator.importers.traces.components import is_service
+from simulator.importers.traces.components import is_external, is_service
 from simulator.importers.traces.diagram import Diagram
 from simulator.importers.traces.graph import CallGraph
+from simulator.importers.traces.latencies import QUANTILES as QUANTILES  # a released name
 from simulator.importers.traces.latencies import LatencyComparison, calibrated, compared, measured_ms
 from simulator.importers.traces.names import EndpointKey
 from simulator.importers.traces.options import Cores, SamplingRate, cores_by_component, parse_cores, parse_sampling_rate
+from simulator.importers.traces.traffic import REQUESTS_FOR_A_RATE as REQUESTS_FOR_A_RATE  # a released name
 from simulator.importers.traces.traffic import Traffic, traffic_of
 from simulator.scenarios.document import FORMAT, parse
 from simulator.scenarios.mistake import Mistake
@@ -30,7 +33,15 @@ from simulator.scenarios.trace_calibration import GOOD, REQUESTS_FOR_P99, TraceC
 REQUESTS_PER_SAMPLE, MAX_REQUESTS = 4, 5000
 """A run is long enough to replay each sample this often, as far as that number of requests allows."""
 
+_NOTABLE_BURSTS = 1.25
 _ENDPOINTS_SHOWN, _SENTENCES = 5, Path(__file__).parent / "scenario.json"
+
+
+class Rate(NamedTuple):
+    """The total request rate, either measured or assumed. A released name; the importer itself uses Traffic."""
+
+    per_s: float
+    measured: bool
 
 
 class CalibratedScenario(ImportedScenario, total=False):
@@ -75,9 +86,9 @@ def _calibration(graph: CallGraph, document: ImportedScenario) -> TraceCalibrati
 
 def _scenario(graph: CallGraph, name: str, cores: Cores, sampling_rate: SamplingRate,
               infer_cores: bool) -> tuple[CalibratedScenario, Diagram]:
-    services = [service for service in graph.kinds if is_service(graph, service)]
-    datastores = [service for service, kind in graph.kinds.items() if kind in ("store", "cache")]
-    given = cores_by_component(parse_cores(cores), services, datastores)
+    services = [service for service in graph.kinds if service not in graph.uninstrumented]
+    others = [service for service, kind in graph.kinds.items() if service in graph.uninstrumented and kind != "queue"]
+    given = cores_by_component(parse_cores(cores), services, others)
     traffic = traffic_of(graph, parse_sampling_rate(sampling_rate))
     diagram = Diagram(graph, traffic, given, infer_cores)
     client_specs, called = _clients(diagram, traffic)
@@ -111,12 +122,16 @@ def _text(graph: CallGraph, diagram: Diagram, traffic: Traffic, given: Mapping[s
     requests = sum(graph.endpoints[key].root_requests for key in traffic.rates)
     yield "measured", {"requests": f"{requests:,}", "parts": len(graph.kinds)}
     yield f"{traffic.source} rate", {"rate": f"{rounded(traffic.per_s, 3):,.10g}", "share": f"{rounded(100 * traffic.sampling_rate, 3):g}"}
+    yield from _gap_text(traffic)
     targets, replay = diagram.targets, diagram.replay
+    external = [name for service, name in targets.components.items() if is_external(graph, service) and service not in given]
     brokers = [broker for broker, _consumer in targets.queues]
     named = {
         "given cores": [targets.components[service] for service in given],
         "waiting": diagram.waiting,
-        "guessed cores": [name for service, name in targets.components.items() if service not in given and name not in diagram.queueing],
+        "external": external,
+        "guessed cores": [name for service, name in targets.components.items()
+                          if service not in given and name not in (*diagram.queueing, *external)],
         "queueing": diagram.queueing,
         "clipped": sorted(replay.clipped),
         "loops": [" ".join(target) for _source, target in sorted(replay.loops)],
@@ -127,6 +142,16 @@ def _text(graph: CallGraph, diagram: Diagram, traffic: Traffic, given: Mapping[s
     if any(endpoint.async_calls for key, endpoint in graph.endpoints.items() if is_service(graph, key[0])):
         yield "async", {}
     yield "errors", {}
+
+
+def _gap_text(traffic: Traffic) -> Iterator[Sentence]:
+    """The gaps that were left out of the request rate, and a warning if pauses that were kept take much of the time."""
+    gaps = traffic.gaps
+    if gaps.excluded:
+        yield "gaps", {"count": f"{gaps.excluded:,}", "time": format_duration(gaps.excluded_ns)}
+    if gaps.burst_factor >= _NOTABLE_BURSTS:
+        yield "bursts", {"share": f"{min(99, round(100 * gaps.pause_share))}",
+                         "rate": f"{rounded(traffic.per_s * gaps.burst_factor, 3):,.10g}"}
 
 
 def _watch_for(graph: CallGraph, entries: list[EndpointKey]) -> dict[str, list[str]]:

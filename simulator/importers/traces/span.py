@@ -20,6 +20,7 @@ class Span(NamedTuple):
     links: (trace, id) of the spans that caused it without waiting for it, including the parent if that is such a span.
     route: the HTTP path, for spans that are named only after their method.
     sampling: the probability with which its trace was sampled; 0 if the span does not state it.
+    template: the route template, such as /users/{id}, if the span states one.
     """
 
     trace: str
@@ -35,3 +36,4 @@ class Span(NamedTuple):
     route: str = ""
     peer: Peer | None = None
     sampling: float = 0.0
+    template: str = ""

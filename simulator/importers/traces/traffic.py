@@ -5,6 +5,7 @@ from typing import Literal, NamedTuple
 from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.importers.traces.components import is_service
+from simulator.importers.traces.gaps import Gaps, gaps_between
 from simulator.importers.traces.graph import CallGraph
 from simulator.importers.traces.names import EndpointKey
 from simulator.scenarios.mistake import Mistake, Phrase
@@ -19,11 +20,13 @@ class Traffic(NamedTuple):
 
     sampling_rate: the fraction of requests that were traced; 1 if it is not known.
     source: the sampling rate was given by the user, is stated in the traces or is unknown; or the request rate itself is assumed.
+    gaps: the gaps between requests that were left out of the rate, and the pauses between bursts that were not.
     """
 
     rates: dict[EndpointKey, float]
     sampling_rate: float
     source: Literal["given", "stated", "unknown", "assumed"]
+    gaps: Gaps = Gaps()
 
     @property
     def per_s(self) -> float:
@@ -63,9 +66,11 @@ def traffic_of(graph: CallGraph, sampling_rate: float | None) -> Traffic:
     requests = {key: sum(1 / (sampling_rate or (probability if is_stated else 0) or usual) for probability in visits.values())
                 for key, visits in roots.items()}
     total = sum(requests.values())
-    per_s = max(0.001, total * (traced - 1) / traced / graph.duration_ns * S)
+    gaps = gaps_between(graph.starts_ns)
+    duration_ns = gaps.mean_ns * (len(graph.starts_ns) - 1) if gaps.excluded else graph.duration_ns
+    per_s = max(0.001, total * (traced - 1) / traced / duration_ns * S)
     if per_s > MAX_RATE_PER_S:
         sentence = N_("The traces imply more than {most:,} requests per second. Check the timestamp unit.")
         raise Mistake("file", Phrase(sentence, most=MAX_RATE_PER_S), status=413)
     return Traffic({key: per_s * count / total for key, count in requests.items()}, traced / total,
-                   "given" if sampling_rate else "stated" if is_stated else "unknown")
+                   "given" if sampling_rate else "stated" if is_stated else "unknown", gaps)

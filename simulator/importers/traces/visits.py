@@ -55,21 +55,30 @@ class Visits:
         self._keys: dict[Node, EndpointKey] = {}
         entries = [node for root in roots for node in subtree(root)
                    if node is root or node.remote or (node.detached and not self._is_async_call(node))]
+        self._instrumented = {node.span.service for node in entries}
         numbers: defaultdict[EndpointKey, count[int]] = defaultdict(count)
         self._numbers = {node: next(numbers[self._key(node)]) for node in entries}
         for node in entries:
             self.of.setdefault(self._key(node), []).append(self._visit(node))
         while self._unresolved:
             self._name(self._unresolved.pop())
-        measured = {service for service, _name in self.of}
         for key, visits in self._inferred.items():
             self.of.setdefault(key, []).extend(reversed(visits))  # their calls index them from the end
-        self.kinds = {service: kind for service, kind in self.kinds.items() if service not in measured}
+        self.kinds = {service: kind for service, kind in self.kinds.items() if service not in self._instrumented}
 
     def _key(self, node: Node) -> EndpointKey:
         if node not in self._keys:
-            self._keys[node] = self._names.key(node.span.service, node.span)
+            self._keys[node] = self._names.key(node.span.service, node.span, self._is_external(node))
         return self._keys[node]
+
+    def _is_external(self, node: Node) -> bool:
+        """Whether the span is a call to an unknown host, or to a service without spans."""
+        peer = node.span.peer
+        if node.span.kind not in ("client", "producer") or node.calls_remote:
+            return False
+        if peer is None:
+            return node.span.kind == "client"
+        return peer.kind in ("service", "proxy") and peer.name not in self._instrumented
 
     def _is_call(self, node: Node) -> bool:
         """Whether the span is a call with a known callee."""
@@ -121,7 +130,7 @@ class Visits:
             visit.pending_spans += inside.pending_spans
         elif node.span.peer:
             self.kinds[node.span.peer.name] = node.span.peer.kind
-            key = self._names.key(node.span.peer.name, node.span)
+            key = self._names.key(node.span.peer.name, node.span, self._is_external(node))
             peer_visit = Visit(start, end, failed=node.span.failed, work=[Activity(start, end, ("", key[1]))],
                                pending_spans=inside.pending_spans)
             self._inferred.setdefault(key, []).append(peer_visit)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from simulator.importers.traces.attributes import parse_attributes, sampling, span_kind
+from simulator.importers.traces.attributes import parse_attributes, route_template, sampling, span_kind
 from simulator.importers.traces.fields import dictionaries, dictionary, hexadecimal, interval, name, nanoseconds
 from simulator.importers.traces.span import Span, SpanKind
 
@@ -51,4 +51,4 @@ def _span(data: dict[str, object], kind: SpanKind, local: dict[str, object], rem
     failed, route, peer = parse_attributes({"peer.service": remote.get("serviceName")} | tags, kind)
     service, operation = name(local.get("serviceName")) or "unknown", name(data.get("name"))
     return Span(hexadecimal(data["traceId"]), hexadecimal(data["id"]), hexadecimal(data.get("parentId")), service, operation, kind,
-                *interval(start, duration), failed, (), route, peer, sampling(tags))
+                *interval(start, duration), failed, (), route, peer, sampling(tags), route_template(tags))

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from simulator.importers.diagram.common import shortened
 from simulator.importers.traces import Span, calibrated_scenario, call_graph, read_traces
-from simulator.importers.traces.names import endpoint
+from simulator.importers.traces.names import endpoint, external_endpoint
 from simulator.scenarios.document import parse
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.play import prepare
@@ -50,10 +50,17 @@ def accuracy(spans: Sequence[Span], reference: Sequence[Span] | None = None) -> 
 def root_latencies_ms(spans: Sequence[Span], name: str) -> Iterable[float]:
     """The durations of the spans of "service endpoint" that neither have a parent in the file nor are the server side of a client span."""
     known = {(span.trace, span.id) for span in spans}
+    parents = {(span.trace, span.parent) for span in spans} | {(span.trace, span.id) for span in spans if span.kind == "server"}
     called = {(span.trace, span.id) for span in spans if span.kind == "client"}
     return [(span.end_ns - span.start_ns) / 1e6 for span in spans
             if (span.trace, span.parent) not in known and not (span.kind == "server" and (span.trace, span.id) in called)
-            and shortened(f"{span.service} {endpoint(span.operation, span.route)}") == name]
+            and name in (shortened(f"{span.service} {found}") for found in _endpoints(span, (span.trace, span.id) in parents))]
+
+
+def _endpoints(span: Span, has_children: bool) -> list[str]:
+    """The names that the importer may give to a root span. A call to a service without spans has no path."""
+    may_be_external = span.kind in ("client", "producer") and not has_children
+    return [endpoint(span.operation, span.route), *[external_endpoint(span.operation, span.template)] * may_be_external]
 
 
 def halves(spans: Sequence[Span]) -> tuple[list[Span], list[Span]]:
