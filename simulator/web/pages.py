@@ -32,6 +32,7 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
     title       of the run or the comparison
     runs        [RUN, ...] for the mirror without a script
     editable    whether the viewer may edit the setup on the stage, if the system has a workbench
+    drawn       whether it is a diagram of no scenario on such a workbench
     page_data   {"who", "socket", "runs": [RUN, ...] (by lane), "comparison": null | COMPARISON,
                  "system": SYSTEM, "system_module": its own module in the browser (see system_modules.py) | null,
                  "t_ns": int | null, "scenario": CARD | null, "beats": [BEAT, ...], "first": [SEGMENT | null, ...] (by lane),
@@ -124,7 +125,7 @@ from simulator.web.page import page, start_ns
 from simulator.web.runs.comparison_lanes import LANES_AT_MOST, proposed, trial
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.sheet import actions, parameters
-from simulator.web.system_modules import system_module
+from simulator.web.system_modules import system_file, system_module
 from simulator.web.who import remembered
 
 RUNS_A_PAGE = 50
@@ -240,6 +241,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
     editable = who.may_create and not (comparison or challenge or service.hides_bug(rows[0], who))
     return render(request, "stage.html", {
         "title": (together or lanes[0])["title"], "runs": lanes, "editable": editable,
+        "drawn": editable and scenario is None and system_file(lanes[0]["system"], "workbench.js"),
         "page_data": data_of(
             request, runs=lanes, comparison=together, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"], editable), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],

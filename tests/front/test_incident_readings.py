@@ -34,3 +34,26 @@ def test_a_breaker_shows_its_state_and_is_named_as_the_cause(page, site):
     assert [[found["breaker"] for found in now["links"]] for now in moments] == [
         [None, "closed"], [None, "open"], [None, "half_open"], [None, "closed"]]
     assert lines(page, [round(5.5 * S)])[0]["words"].endswith("The circuit breaker for api is open.")
+
+
+def pipeline(attack_per_s: int) -> dict:
+    """api serves 250 requests/s and rejects the rest. Each leaves a message for a worker that handles 50 per second."""
+    attacker = [clients(attack_per_s, name="bots", hostile=True)] if attack_per_s else []
+    return scenario("architecture", 20, {"parts": [
+        clients(300 - attack_per_s), *attacker, service("api", constant(4), "events", cores=1, threads=2, backlog=5),
+        {"kind": "queue", "name": "events", "target": "worker", "at_once": 10}, service("worker", constant(20), cores=1)]})
+
+
+@pytest.mark.parametrize("attack_per_s", [0, 200])
+def test_a_queue_drains_and_demands_at_the_rate_of_all_its_messages(page, site, attack_per_s):
+    load(page, site, recorded(pipeline(attack_per_s)))
+    [now] = readings(page, [15 * S])
+    queue, bottleneck = now["components"]["events"], now["bottleneck"]
+    assert queue["wait_ms"] == pytest.approx(20 * queue["queued"], rel=0.05)
+    assert (bottleneck["component"], bottleneck["awaited"]) == ("worker", False)
+    assert bottleneck["capacity"] == pytest.approx(50, rel=0.05) and 150 < bottleneck["demand"] < 350
+
+
+def test_a_bottleneck_behind_a_queue_is_not_blamed_for_failed_requests(page, site):
+    load(page, site, recorded(pipeline(0)))
+    assert "fail. api is rejecting calls; behind a queue, the bottleneck is worker: demand" in lines(page, [15 * S])[0]["words"]

@@ -34,14 +34,22 @@ export function adapt(kernel) {
   return {
     findings, standing: standingOf(kernel), keyMeasure: keyMeasureOf(kernel), workload, Outcome, OperationDetails: Waterfall, selectionOf,
     signs, hands: () => ({ ...kernel.hands(), signs: signNotes() }), slowedMessages: false,
-    offers: (desk, target) => kernel.offers(desk, target).flatMap((offer) => (offer.spec.kind === "deploy" ? deployOffers(desk, offer) : [offer])),
+    offers: (desk, target) => kernel.offers(desk, target).flatMap((offer) => (offer.spec.kind === "deploy" ? deployOffers(desk, offer) : applies(desk, offer) ? [offer] : [])),
   };
+}
+
+const partsOf = (desk) => desk.lanes.peek().flatMap(({ run }) => run.config.parts);
+
+/** Actions on attackers, caches and databases need one in the diagram. */
+function applies(desk, { spec }) {
+  const needs = { attack: ({ hostile }) => hostile, flush: ({ kind }) => kind === "cache", hand_over: ({ kind }) => kind === "store" }[spec.kind];
+  return !needs || partsOf(desk).some(needs);
 }
 
 /** Only a service can be deployed, and only with `rollout`. */
 function deployOffers(desk, offer) {
   const name = offer.target.slice(0, offer.target.lastIndexOf("-"));
-  const services = desk.lanes.peek().flatMap(({ run }) => run.config.parts).filter((part) => part.name === name && part.kind === "service");
+  const services = partsOf(desk).filter((part) => part.name === name && part.kind === "service");
   if (!services.length) return [];
   return [{ ...offer, reason: services.some(({ rollout }) => rollout) ? "" : t("Turn on “Rolling deploys” in the settings of {name} first.", { name }) }];
 }

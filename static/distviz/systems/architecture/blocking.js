@@ -1,6 +1,6 @@
 // The bottleneck with its demand and capacity, and the components that are blocked on it; see readings.js.
 
-import { startRate } from "./component_readings.js";
+import { drainRate, startRate } from "./component_readings.js";
 import { ratio, total } from "./figures.js";
 
 /** The values of the column `bottleneck_resource`. */
@@ -21,6 +21,7 @@ export function findBottleneck(row, components, readings) {
   const resource = RESOURCES[row.diagnosis("bottleneck_resource")];
   return {
     component: found.name, resource, saturated, queued_at: components[row.diagnosis("queued_at")]?.name ?? null,
+    awaited: resource !== "deliveries" && [...callersOf(found)].some(({ kind }) => kind === "clients"),
     demand: row.window_ns ? demandOf(row, found, readings) : null, capacity: row.window_ns ? capacityOf(row, found, resource) : null,
   };
 }
@@ -47,25 +48,26 @@ function blockedOn(row, component, readings, bottleneck, leading) {
   return longest?.target.name ?? null;
 }
 
-/** The calls per second that would reach the bottleneck if the components that are blocked on it passed on all that they get. */
+/** The calls per second that would reach the bottleneck if the queues before it and the components that are blocked on it passed on
+ *  all that they get. */
 function demandOf(row, bottleneck, readings) {
   const factors = new Map();
-  const demand = ({ incoming }) => total(incoming, ({ index, source }) => row.rate("link_sent", index) * factor(source));
+  const demand = ({ incoming }, column = "link_sent") => total(incoming, ({ index, source }) => row.rate(column, index) * factor(source));
   const factor = (component) => {
     if (!factors.has(component)) {
       factors.set(component, 1); // for calls back into it
-      const { kind, rate, blocked_on } = readings.get(component.name);
-      const passed = blocked_on === bottleneck.name ? startRate(row, component) : rate;
+      const { kind, rate, blocked_on, queued } = readings.get(component.name);
+      const passed = blocked_on === bottleneck.name || (kind === "queue" && queued > 0) ? startRate(row, component) : rate;
       if (kind !== "clients" && component !== bottleneck && passed > 0) factors.set(component, Math.max(1, demand(component) / passed));
     }
     return factors.get(component);
   };
-  return demand(bottleneck) + readings.get(bottleneck.name).attack_rate;
+  return demand(bottleneck) + demand(bottleneck, "link_attack");
 }
 
 /** By the utilisation law: what it completes, divided by the utilisation of the resource. Null for faults and for causes such as errors. */
 function capacityOf(row, component, resource) {
-  const completed = resource === "deliveries" ? startRate(row, component) : row.value("completed", component.index);
+  const completed = resource === "deliveries" ? drainRate(row, component) : row.value("completed", component.index);
   if (!completed) return null;
   if (resource === "cores" || POOLS.includes(resource)) return ratio(completed, row.value(resource === "cores" ? "utilisation" : "pool_utilisation", component.index));
   return THROTTLES.includes(resource) ? completed : null;

@@ -55,7 +55,8 @@ function saturatedAt(store, t_ns, components, queue) {
   return component ? { component, resource: "cores", refused: 0, queuedAt: queue.at } : null;
 }
 
-/** {backlog: the finding about a long queue, or null; limits: the causes}. `failing`: whether clients' requests fail. */
+/** {backlog: the finding about a long queue, or null; limits: the causes; unexplained: none of them makes requests fail}.
+ *  `failing`: whether clients' requests fail. */
 export function bottleneckFindings({ frame: { t_ns, nodes }, store }, readings, failing) {
   const components = componentsOf(nodes);
   const queue = longestQueue(lastSample(store, t_ns), components);
@@ -65,9 +66,12 @@ export function bottleneckFindings({ frame: { t_ns, nodes }, store }, readings, 
   const depth = (at_ns) => longestQueue(lastSample(store, at_ns), components).depth;
   const long = queue.count > 0 && (queue.depth >= 3 || latched(store, t_ns, (at_ns) => switched(Math.min(depth(at_ns), depth(at_ns - window_ns / 2)) >= 1 || depth(at_ns) >= 3, depth(at_ns) < 0.4)));
   const [attacked] = failing || long ? [...readings.components].filter(([, { exhausted }]) => exhausted?.full) : [];
-  const named = saturated && (failing || long) && saturated.component.name !== attacked?.[0] && limit(saturated, readings, failing);
+  const limiting = saturated && (failing || long) && saturated.component.name !== attacked?.[0] && limit(saturated, readings, failing);
+  const isAside = Boolean(failing && limiting && readings.bottleneck?.awaited === false);
+  const named = isAside ? t("behind a queue, {fact}", { fact: limiting }) : limiting;
   const throttled = failing ? [...readings.components].filter(([name, reading]) => isThrottled(reading) && !(named && name === saturated.component.name)) : [];
   return {
+    unexplained: isAside && !attacked && !throttled.length,
     backlog: long ? backlog(store, t_ns, queue.at, readings, saturated, depth) : null,
     limits: [attacked && attack(...attacked), named && withGuesses(named, saturated, store.config.parts), throttled.length > 0 && t("{component} is throttling calls", { component: throttled[0][0] })].filter(Boolean).map((fact) => cause(fact)),
   };

@@ -90,9 +90,9 @@ function resources(row, component) {
   };
 }
 
-/** The rate at which calls leave a component's queues: a message when it is first delivered, a call when it ends. */
-function drainRate(row, component) {
-  return component.kind === "queue" ? startRate(row, component) : row.rate("ended", component.index);
+/** The rate at which calls leave a component's queues, attack traffic included: a message when it is first delivered, a call when it ends. */
+export function drainRate(row, component) {
+  return component.kind === "queue" ? startRate(row, component) + over(component.outgoing, row.rate, "link_attack") : row.rate("ended", component.index);
 }
 
 /** The rate at which a component starts to handle legitimate calls, or a queue to deliver messages. */

@@ -11,7 +11,8 @@
 //     requests: [{name, served, failed}],                      by request type
 //     reasons: [{reason: "throttled" | "rejected" | "dropped" | "timeout" | "error" | "down" | "circuit_open", component, rate}]}    largest first
 //   cost_per_h,
-//   bottleneck: null | {component, resource, saturated, demand, capacity, queued_at: name | null},     mark it only if `saturated`
+//   bottleneck: null | {component, resource, saturated, demand, capacity, queued_at: name | null,     mark it only if `saturated`
+//     awaited},                false if it is behind a queue, so that it cannot be why requests fail
 //   components: Map(name -> {                                  in diagram order
 //     kind, rate: of the calls sent to it, p99_ms: of its successful calls,
 //     served, failed, pending (clients): the rates of its outcomes, and its requests without a response,

@@ -16,11 +16,11 @@ const MOST = 0.9;
 export function findings(context) {
   const readings = readingsAt(context.store, context.frame.t_ns);
   const failing = context.service.some(({ isSlowness }) => !isSlowness);
-  const { backlog, limits } = bottleneckFindings(context, readings, failing);
+  const { backlog, limits, unexplained: isElsewhere } = bottleneckFindings(context, readings, failing);
   const stuck = deadlock(readings);
   const dead = deadLetters(context);
   const unexplained = !stuck && !limits.length && !context.faults.length && !backlog && (failing || dead?.level === FAILED);
-  const causes = [...(stuck ? [stuck] : limits), ...context.faults, unexplained && origin(context, readings), slowed(readings)];
+  const causes = [isElsewhere && !context.faults.length && origin(context, readings), ...(stuck ? [stuck] : limits), ...context.faults, unexplained && origin(context, readings), slowed(readings)];
   const found = failing ? [impact(context, readings, backlog), dead, ...causes, backlog && cause(backlog.fact)]
     : [...(backlog ? [backlog] : context.service), dead, ...causes]; // a queue is more informative than the number of pending requests
   return [...found, served(readings)];

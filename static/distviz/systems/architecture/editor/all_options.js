@@ -1,5 +1,6 @@
 // All options of a component, a link or the whole system, generated from their schema.
 
+import { percent } from "../../../lib/format.js";
 import { html } from "../../../lib/html.js";
 import { t } from "../../../lib/text.js";
 import { complete, unwrap } from "../../../lib/schema.js";
@@ -34,6 +35,7 @@ export function ComponentOptions({ editor, form, node, path }) {
       <${Calls} form=${form} node=${properties.asks} path="${path}.asks" label=${t("Add a request")} shared=${shared} /></div>`}
     ${kind === "function" && html`<div class="diagram-list"><h3>${properties.steps.title}</h3>
       <${Steps} form=${form} node=${properties.steps} path="${path}.steps" label=${properties.steps.title} shared=${shared} /></div>`}
+    <${Switches} form=${form} node=${node} path=${path} />
     ${kind === "service" && html`<${Endpoints} editor=${editor} form=${form} node=${properties.endpoints} path="${path}.endpoints" shared=${shared} />`}
     <${PartPreset} form=${form} node=${node} at=${path} />
     <${Remaining} form=${form} node=${node} path=${path} />
@@ -42,25 +44,35 @@ export function ComponentOptions({ editor, form, node, path }) {
 
 /** The props are the result of `linkForm`. */
 export function LinkOptions({ form, node, path }) {
-  return html`<div class="diagram-options"><${Remaining} form=${form} node=${node} path=${path} /></div>`;
+  return html`<div class="diagram-options"><${Switches} form=${form} node=${node} path=${path} /><${Remaining} form=${form} node=${node} path=${path} /></div>`;
 }
 
 /** The SLO, and the options of an architecture outside its diagram. */
 export function SystemOptions({ form }) {
   return html`<div class="diagram-options"><${ObjectiveFields} form=${form} />
     <${Threats} form=${form} node=${unwrap(form.root.properties.threats, form.root).node} path="config.threats" Options=${Options} />
-    <${Remaining} form=${form} node=${form.root} path="config" /></div>`;
+    <${Switches} form=${form} node=${form.root} path="config" /><${Remaining} form=${form} node=${form.root} path="config" /></div>`;
 }
 
-/** The options without a dedicated field. A group that is off by default has a switch. */
+/** The options without a dedicated field. `isSwitch`: a group that is off by default. */
+function entriesOf(form, node) {
+  return Object.entries(node.properties).filter(([key]) => !DEDICATED_FIELDS.includes(key)).map(([key, raw]) => {
+    const { nullable, node: group } = unwrap(raw, form.root);
+    return { key, group, isSwitch: Boolean(nullable && group.properties) };
+  });
+}
+
+function Switches({ form, node, path }) {
+  const empty = { max_surge: percent(0.25), max_unavailable: percent(0.25), cpu_request: t("all cores") };
+  const explained = (group) => ({ ...group, properties: Object.fromEntries(Object.entries(group.properties).map(([key, raw]) => [key, { ...raw, empty: empty[key] }])) });
+  return entriesOf(form, node).filter(({ isSwitch }) => isSwitch).map(({ key, group }) => html`<div class="group" key=${key}>
+    <${Toggle} title=${group.title} checked=${Boolean(form.get(`${path}.${key}`))} toggle=${(on) => form.set(`${path}.${key}`, on ? {} : null)} />
+    ${form.get(`${path}.${key}`) && html`<${Options} form=${form} node=${explained(group)} path="${path}.${key}" />`}
+  </div>`);
+}
+
 function Remaining({ form, node, path }) {
-  const entries = Object.entries(node.properties).filter(([key]) => !DEDICATED_FIELDS.includes(key)).map(([key, raw]) => ({ key, ...unwrap(raw, form.root) }));
-  const optional = entries.filter(({ nullable, node: group }) => nullable && group.properties);
-  return html`${optional.map(({ key, node: group }) => html`<div class="group" key=${key}>
-      <${Toggle} title=${group.title} checked=${Boolean(form.get(`${path}.${key}`))} toggle=${(on) => form.set(`${path}.${key}`, on ? {} : null)} />
-      ${form.get(`${path}.${key}`) && html`<${Options} form=${form} node=${group} path="${path}.${key}" />`}
-    </div>`)}
-    <${Options} form=${form} node=${node} path=${path} only=${entries.filter((entry) => !optional.includes(entry)).map(({ key }) => key)} />`;
+  return html`<${Options} form=${form} node=${node} path=${path} only=${entriesOf(form, node).filter(({ isSwitch }) => !isSwitch).map(({ key }) => key)} />`;
 }
 
 function Endpoints({ editor, form, node, path, shared }) {

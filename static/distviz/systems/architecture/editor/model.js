@@ -137,10 +137,15 @@ export class Editor {
     this.#rewire(next, { components: [to] }, arrowMeaning(next, from, to));
   }
 
-  /** Applies a change of the arrows, and sizes the new databases for it. That ends once a user sets their cores or injects a fault. */
+  /** Whether a component is a new database whose cores follow its load. That ends once a user sets them or injects a fault. */
+  isAutoSized({ name, cores, instances }, { actions } = this.diagram.value) {
+    return !actions.length && instances === 1 && this.autoSized.has(name) && this.autoSized.get(name) === cores;
+  }
+
+  /** Applies a change of the arrows, and sizes the new databases for it. */
   #rewire(next, selection, sentence = "") {
     const parts = this.whole(next.parts);
-    const names = next.actions.length ? [] : parts.filter(({ name, cores, instances }) => instances === 1 && this.autoSized.get(name) === cores).map(({ name }) => name);
+    const names = parts.filter((component) => this.isAutoSized(component, next)).map(({ name }) => name);
     const sized = withSizedDatabases({ ...next, parts }, names);
     const resized = sized.parts.filter((component, index) => component.cores !== parts[index].cores);
     for (const { name, cores } of resized) this.autoSized.set(name, cores);

@@ -25,8 +25,8 @@ class EditedPicture extends Picture {
 
 /** `live`: on a stage, {entry: see stage/lane.js, handlers: of the pointer while it draws a partition, hover(hit, point, event),
  *  selectInstance(id), toggleInstance(id), openMenu(hit, event), offerKinds(event, position, caller)}. The stage then draws the picture.
- *  `children` appear above the canvas. */
-export function Surface({ editor, live = null, children }) {
+ *  `children` appear above the canvas, and `note` in the toolbar. */
+export function Surface({ editor, live = null, note = null, children }) {
   const element = useRef(null);
   const entry = useMemo(() => live?.entry ?? {}, []);
   const gestures = useMemo(() => new Gestures({
@@ -57,7 +57,7 @@ export function Surface({ editor, live = null, children }) {
       <${Overlay} editor=${editor} sketch=${gestures.sketch} hovered=${gestures.hovered} />
       ${children}
     </div>
-    <${Toolbar} editor=${editor} legend=${Boolean(live)} />
+    <${Toolbar} editor=${editor} legend=${Boolean(live)}>${note}</${Toolbar}>
   </div>`;
 }
 

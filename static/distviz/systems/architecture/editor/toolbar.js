@@ -8,7 +8,7 @@ import { zoomed } from "./gestures.js";
 
 const ZOOM_STEP = 1.25;
 
-export function Toolbar({ editor, legend }) {
+export function Toolbar({ editor, legend, children }) {
   const { transform, width, height } = editor.geometry.value;
   const { parts } = editor.diagram.value;
   const zoom = (factor) => () => (editor.viewport.value = zoomed(transform, factor, [width / 2, height / 2]));
@@ -28,6 +28,7 @@ export function Toolbar({ editor, legend }) {
     <button type="button" class="button quiet small diagram-zoom" title=${t("Actual size")} onClick=${zoom(1 / transform.zoom)}>${percent(transform.zoom)}</button>
     ${tool("plus", t("Zoom into the diagram"), zoom(ZOOM_STEP))}
     ${tool("fit", t("Show the whole diagram"), () => (editor.viewport.value = null))}
+    ${children}
     ${legend && html`<${Legend} attack=${parts.some(({ hostile }) => hostile)} />`}
   </div>`;
 }

@@ -58,7 +58,7 @@ function errorOf(pen, card) {
 function blockedOf(card) {
   const { threads, blocked_on } = card.reading;
   const title = blocked_on && t("Blocked on {name}", { name: blocked_on });
-  const gauge = threads?.limit > 0 && { share: threads.used / threads.limit, caption: card.kind === "queue" ? t("deliveries") : t("threads"), value: `${number(threads.used)}/${number(threads.limit)}`, colour: "queued", ink: "ink" };
+  const gauge = threads?.limit > 0 && { share: threads.used / threads.limit, caption: { queue: t("deliveries"), store: t("connections"), gateway: t("connections") }[card.kind] ?? t("threads"), value: `${number(threads.used)}/${number(threads.limit)}`, colour: "queued", ink: "ink" };
   const form = (withGauge, footer) => ({
     height: (withGauge ? 22 : 0) + footer,
     draw(pen, size) {

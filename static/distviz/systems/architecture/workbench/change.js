@@ -20,12 +20,12 @@ export function Change({ workbench }) {
   if (!baseline.value || stale.value || run.state !== "done") return null;
   const [before, after] = [baseline.value, run].map(figuresOf);
   const rows = [
-    ["p99", t("p99"), (ms) => (ms === Infinity ? t("unstable") : span(ms * 1e6))],
+    ["p99", t("p99"), (ms) => (ms === Infinity ? t("unbounded") : span(ms * 1e6))],
     ["errors", t("errors"), (share) => percent(share, share < 0.1 ? 1 : 0)],
     ["cost", t("cost per hour"), three],
   ];
   return html`<div class="workbench-note workbench-change" role="group" aria-label=${t("Effect of the edit")} data-own-input title=${t("Over the whole run, with the same requests before and after.")}>
-    <strong>${t("Effect of the edit")}</strong>
+    <strong>${t("Whole run")}</strong>
     ${rows.map(([key, title, say]) => html`<${Figure} key=${key} title=${title} before=${before[key]} after=${after[key]} say=${(value) => (value === null ? "–" : say(value))} />`)}
     <button type="button" class="mini" aria-label=${t("Close")} onClick=${() => (baseline.value = null)}>${icon("close")}</button>
   </div>`;

@@ -50,11 +50,10 @@ export function WorkbenchLane({ desk, acting, index, pictures }) {
   return html`<article class="lane workbench ${fileOver ? "file-over" : ""}" ref=${root} aria-label=${run.title} onDrop=${drop}
     onDragOver=${(event) => (event.preventDefault(), setFileOver(event.dataTransfer.types.includes("Files")))} onDragLeave=${() => setFileOver(false)}>
     ${(run.error || run.unattended) && html`<p class="note warning lane-error" role="status">${run.error || unattended()}</p>`}
-    <${Surface} editor=${editor} live=${live}>
+    <${Surface} editor=${editor} live=${live} note=${html`<${Change} workbench=${workbench} />`}>
       ${!editor.diagram.value.parts.length && html`<${Guard} View=${Start} given=${{ workbench }} title=${t("Templates")} />`}
       <${Tip} tip=${tip} editor=${editor} />
       <${Stroke} stroke=${stroke} />
-      <${Change} workbench=${workbench} />
       <${Notes} desk=${desk} />
     </${Surface}>
     <${CutChip} desk=${desk} acting=${acting} index=${index} />

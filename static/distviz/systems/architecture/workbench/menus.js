@@ -6,7 +6,7 @@ import { editCommands } from "../editor/keys.js";
 import { subjectOf } from "../editor/panel.js";
 import { questionCommands } from "./questions.js";
 
-/** {title, run} for crashing an instance of the component `name`, and for restarting one that is down, as far as each is possible. */
+/** {title, run} for crashing an instance of the component `name`, restarting one that is down, and deploying it, as far as each is possible. */
 export function faultCommands(workbench, name) {
   const instances = workbench.editor.component(name)?.kind === "clients" ? [] : workbench.instancesOf(name);
   const [up, down] = ["up", "down"].map((wanted) => instances.find(({ state }) => state === wanted));
@@ -14,6 +14,7 @@ export function faultCommands(workbench, name) {
   return [
     up && { title: single ? t("Crash it") : t("Crash an instance"), run: () => workbench.inject({ kind: "crash", target: up.id }) },
     down && { title: single ? t("Restart it") : t("Restart an instance"), run: () => workbench.inject({ kind: "restart", target: down.id }) },
+    up && workbench.editor.component(name)?.rollout && { title: t("Deploy a new version"), run: () => workbench.inject({ kind: "deploy", target: up.id }) },
   ].filter(Boolean);
 }
 

@@ -17,10 +17,17 @@ export function StatusStrip({ desk, acting }) {
     const hint = editor.diagram.value.parts.length ? hintOf(editor) : { text: t("Add components from the palette, or start from a template. The diagram runs as soon as it is connected.") };
     return html`<div class="verdict-strip ${hint?.bad ? "failed" : ""}" role="status"><p>${hint?.text ?? t("Starting the run")}</p></div>`;
   }
-  const { component, saturated, demand } = readingsOf(desk)?.bottleneck ?? {};
-  const isOverloaded = saturated && demand > 0 && workbench.instancesOf(component).some(({ state }) => state === "up");
+  const component = overloaded(readingsOf(desk) ?? {});
+  const isOverloaded = component && workbench.instancesOf(component).some(({ state }) => state === "up");
   const first = isOverloaded && !workbench.stale.value ? { title: t("Size {name} for this load", { name: component }), run: () => askAbout(workbench, "size", component) } : null;
   return html`<${VerdictStrip} desk=${desk} acting=${acting} first=${first} />`;
+}
+
+/** The component to size first, if any: the bottleneck, unless that is behind a queue and another one rejects users' requests. */
+function overloaded({ bottleneck, goodput }) {
+  if (!bottleneck?.saturated || !(bottleneck.demand > 0)) return null;
+  const [main] = goodput.reasons;
+  return (!bottleneck.awaited && ["rejected", "throttled"].includes(main?.reason) && main.component) || bottleneck.component;
 }
 
 function Refusal({ workbench, error }) {
