@@ -20,7 +20,8 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment, ExperimentCell
 from simulator.runs.recordings.storage import traffic_of
 from simulator.runs.deduplication.single_flight import SingleFlight
-from simulator.runs.advice.imported import calibration_of, calibration_warnings, guess_warnings
+from simulator.runs.advice.guesses import guess_warnings
+from simulator.runs.advice.imported import calibration_of, calibration_warnings
 from simulator.runs.told import in_language, said, told, told_reading, with_log_warnings
 from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse

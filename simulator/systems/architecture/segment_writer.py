@@ -30,6 +30,8 @@ NO_CALLS = np.zeros((0, len(LogColumn)), np.int64)
 TIMER_COLUMNS = (("id", "f8"), ("set_ns", "f8"), ("due_ns", "f8"), ("cause", "f8"), ("node", "u2"), ("kind", "u2"), ("fate", "u1"),
                  ("end_ns", "f8"))
 """The table of timers is always empty."""
+LEVELS = ("busy", "waiting", "outside", "taken", "environments", "dead_letters", "pending")
+"""The columns that every segment has for each instance and sample."""
 TRACE_TABLES = ("health", "network", "notes", "actions", "breaches", "reached", "joined")
 
 
@@ -215,10 +217,9 @@ class SegmentWriter:
         waiting, environments = samples.queued - samples.queued_for_thread, np.zeros_like(samples.queued)
         waiting[:, self._client_nodes] = state.clients["outstanding"]
         environments[nodes["pool"] >= 0] = state.pools["environments"].reshape(-1)
-        levels = {"busy": _busy(state), "waiting": waiting, "outside": samples.queued_for_thread,
-                  "taken": np.where(nodes["threads"] < 0, 0, nodes["threads"] - nodes["free_threads"]), "environments": environments,
-                  "dead_letters": nodes["dead_letters"], "pending": pending(nodes)}
-        columns: Columns = {name: column[1:].astype("u4").reshape(-1) for name, column in levels.items()}
+        taken = np.where(nodes["threads"] < 0, 0, nodes["threads"] - nodes["free_threads"])
+        levels = (_busy(state), waiting, samples.queued_for_thread, taken, environments, nodes["dead_letters"], pending(nodes))
+        columns: Columns = {name: column[1:].astype("u4").reshape(-1) for name, column in zip(LEVELS, levels, strict=True)}
         if self._run.replica_sets:
             columns["phase"] = nodes["phase"][1:].astype("u1").reshape(-1)
         if len(self._run.state.breakers):
