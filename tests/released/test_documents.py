@@ -82,12 +82,13 @@ def test_scenarios_and_diagrams_are_served_and_imported_unchanged(server):
 
 @copies(since="fccde2f", quick=[])
 def test_released_uploads_yield_same_requests_and_components(server):
-    """Estimates from an upload may improve, so they are not compared."""
+    """Estimates from an upload may improve, so they are not compared. Redis was imported as a database, and is now a cache."""
     def send(address: str, file) -> dict:
         return upload(server.client("student"), address, file.name, file.read_bytes())
 
     def components(scenario: dict) -> list[tuple[str, str]]:
-        return sorted((part["name"], part["kind"]) for part in scenario["document"]["config"]["parts"])
+        parts = scenario["document"]["config"]["parts"]
+        return sorted((part["name"], "store" if part["kind"] == "cache" else part["kind"]) for part in parts)
 
     inputs = server.release.folder / "inputs"
     for name, file in (("compose", "compose.yaml"), ("traces", "traces.json")):

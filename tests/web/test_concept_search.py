@@ -50,7 +50,7 @@ FIRST = {
     "crash-at-the-peak": ["error budget", "宕机"], "mapreduce-crashing-record": ["poison pill"], "log-group-slow-handler": ["重复消费"],
     "log-group-one-dies": ["consumer lag", "消息积压", "Kafka consumer lag"], "store-failover": ["主从延迟", "replication lag"],
     "log-isolated-leader": ["消息丢失", "data loss", "kafka data loss"], "hdfs-fencing": ["distributed lock", "分布式锁"],
-    "raft-one-way": ["prevote", "pre-vote", "Raft PreVote"], "retry-storm": ["circuit breaker", "熔断"],
+    "raft-one-way": ["prevote", "pre-vote", "Raft PreVote"], "architecture-circuit-breaker": ["circuit breaker", "熔断"],
 }
 NOT_MODELLED = ["blockchain", "区块链", "erasure coding", "joint consensus", "Chord", "DHT", "NTP", "PBFT", "TrueTime", "Bloom filter"]
 

@@ -12,11 +12,13 @@ from hypothesis.strategies import booleans
 from schemathesis import GenerationMode, checks
 
 from simulator.runs import service
+from simulator.runs.experiments.creation import create_question
 from simulator.runs.scheduling import task_queue
 from simulator.runs.models import Challenge, Experiment, Hunt, Run, State
 from simulator.scenarios.challenges.library import challenges
 from simulator.web.api.docs import document
 from tests.runs.conftest import PROTOCOL
+from tests.scenarios.questions import single
 from tests.web.conftest import DOCUMENT, who_of
 
 pytestmark = pytest.mark.django_db
@@ -67,6 +69,7 @@ def known(visitor, scenario_of, run_of, recording_of, monkeypatch, settings, pat
         "comparisons": lambda: str(service.create_comparison(DOCUMENT, [{"title": "a", "config": {}}, {"title": "b", "config": {}}], who).pk),
         "hunts": lambda: str(service.create_hunt(PROTOCOL, who, 10).pk),
         "experiments": lambda: str(service.create_experiment(DOCUMENT, who, {"axes": [{"path": "servers.0.count", "values": [1, 2]}], "seeds": 2}).pk),
+        "questions": lambda: str(create_question(single(10), who, "down", "api").pk),
         "scenarios": lambda: scenario_of(who).key, "recordings": lambda: recording_of(who).key, "systems": lambda: "load_balancer",
     }
     return make.get(noun_of(path), str)()
