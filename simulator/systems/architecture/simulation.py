@@ -76,6 +76,7 @@ class Architecture:
         self._specs = {spec.kind: spec for spec in facts.actions}
         self.nemesis = Nemesis(config.nemesis, seed, cut.duration_ns, [kind for kind in self._specs if kind not in facts.refuses])
         self.recording: SegmentWriter = SegmentWriter(self, cut)
+        self.trace.settle = self.recording.drain
         self._callbacks: list[tuple[int, int, Callable[[], None]]] = []  # a heap of (time, order, callback)
         self._callback_order = count()
         self._cached_backlog: tuple[int, Backlog] | None = None  # with the number of events at which it was computed
