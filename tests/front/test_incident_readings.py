@@ -34,6 +34,14 @@ def test_a_breaker_shows_its_state_and_is_named_as_the_cause(page, site):
     assert [[found["breaker"] for found in now["links"]] for now in moments] == [
         [None, "closed"], [None, "open"], [None, "half_open"], [None, "closed"]]
     assert lines(page, [round(5.5 * S)])[0]["words"].endswith("The circuit breaker for api is open.")
+    after_a_jump = """async (t_ns) => {
+        const { readingsAt } = await import("/static/distviz/systems/architecture/readings.js");
+        const { store } = window.desk.lanes[0];
+        const number = store.shownAt(t_ns);
+        const alone = { config: store.config, shownAt: () => number, segment: (at) => (at === number ? store.segment(at) : null) };
+        return readingsAt(alone, store.segment(number).from_ns).links[1].breaker;
+    }"""
+    assert page.evaluate(after_a_jump, round(5.5 * S)) == "open"  # at the start of a segment, without the one before it
 
 
 def pipeline(attack_per_s: int) -> dict:

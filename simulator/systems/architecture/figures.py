@@ -18,7 +18,7 @@ from numpy.typing import NDArray
 from simulator.engine.clock import MS, S
 from simulator.parts.jit.tables import Bools, Floats, Ints
 from simulator.systems.architecture.call_totals import CallTotals
-from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, OUTCOME_SLOTS, NodeState, Opcode
+from simulator.systems.architecture.kernel.enums import OUTCOME_NAMES, OUTCOME_SLOTS, NodeState, Opcode, Phase
 from simulator.systems.architecture.queues import pending
 from simulator.systems.architecture.run import Run
 from simulator.systems.architecture.sample_buffer import Samples
@@ -146,6 +146,7 @@ class Figures:
             "backlog": self._sum(pending(nodes)),
             "busy": self._of(self._is_function, pools["busy"]) - starting, "starting": starting,
             "idle": self._of(self._is_function, pools["idle"]), "cold_starts": self._of(self._is_function, pools["cold"]),
+            "link_breaker": state.breakers["state"], "node_draining": nodes["phase"] == Phase.DRAINING.value,
             "node_hangs": has_pool & (nodes["free_threads"] == 0) & (recent["held"] == 0) & (recent["responses"] == 0)}
 
     def _latency(self, recent: dict[str, Floats]) -> Values:

@@ -5,8 +5,7 @@ import { ratio, total } from "./figures.js";
 /** With fewer unfinished calls, a window without a response can be chance. */
 const STALLED_FROM = 5;
 const STATES = { removed: "off" };
-/** The kernel's Phase.DRAINING, and its BreakerState. The health of an instance already says whether it is starting or off. */
-const DRAINING = 2;
+/** The kernel's BreakerState. */
 const BREAKER_STATES = [null, "closed", "open", "half_open"];
 
 /** The diagram of a segment: components [{name, index, part: its options, nodes: [{node, place}], incoming, outgoing}] and links [{index,
@@ -34,7 +33,7 @@ export function linkReading(row, { index, source, target }) {
   return {
     source: source.name, target: target.name, rate: row.rate("link_sent", index), retries: row.rate("link_retries", index),
     errors: ratio(row.count("link_failed", index), row.count("link_ended", index)), rejected: row.rate("link_rejected", index),
-    attack_rate: row.rate("link_attack", index), breaker: BREAKER_STATES[row.level("breaker", index) ?? 0],
+    attack_rate: row.rate("link_attack", index), breaker: BREAKER_STATES[row.count("link_breaker", index) ?? 0],
   };
 }
 
@@ -117,7 +116,7 @@ function instancesOf(row, { index, kind, part, nodes }, changes, stalled) {
     const { state = initial, slow = (fields.slower ?? 1) > Math.max(1, 1 / (part.speed ?? 1)) * (1 + 1e-9) } = changes.get(id) ?? {};
     const primary = kind === "store" && state !== "down" && (row.meta ? row.count("primary", index) === place + 1 : fields.leads === true);
     const hangs = stalled || (row.count("node_hangs", place) > 0 && row.count("queued", index) > 0);
-    const drains = state === "up" && row.level("phase", place) === DRAINING;
+    const drains = state === "up" && row.count("node_draining", place) > 0;
     return { id, state: drains ? "draining" : STATES[state] ?? state, slow, primary, stalled: state === "paused" || (state === "up" && hangs) };
   });
 }
