@@ -20,12 +20,18 @@ export function VerdictStrip({ desk, acting, first = null }) {
   const next = current && !current.loading && nextStep(desk, acting, current);
   const warnings = new Set(desk.lanes.value.flatMap(({ run }) => run.summary?.warnings ?? [])).size;
   return html`<div class=${`verdict-strip ${current?.tone ?? ""}`} role="group" aria-label=${t("Current status")}>
-    <p title=${current && sentences(current.words, current.more)}>${current?.words}${current?.more && html` <span>${current.more}</span>`}</p>
+    <p title=${current && sentences(current.words, current.more)}>${emphasised(current)}${current?.more && html` <span>${current.more}</span>`}</p>
     ${warnings > 0 && desk.tab.value !== "results" && html`<button type="button" class="tag unknown"
       onClick=${() => (desk.tab.value = "results")}>${tn("{count} warning", "{count} warnings", warnings, { count: warnings })}</button>`}
     ${first && html`<button type="button" class="button small primary" onClick=${first.run}>${first.title}</button>`}
     ${next && html`<button type="button" class="button small" onClick=${() => next.run(desk)}>${next.title}</button>`}
   </div>`;
+}
+
+/** Where a status gives its impact and cause apart, the impact stands out. */
+function emphasised(status) {
+  if (!status?.impact || !status.words.startsWith(status.impact)) return status?.words;
+  return html`<strong>${status.impact}</strong>${status.words.slice(status.impact.length)}`;
 }
 
 /** At the very end of a comparison, its conclusion replaces the momentary status. */

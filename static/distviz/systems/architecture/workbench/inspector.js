@@ -28,11 +28,12 @@ export function WorkbenchInspector({ desk, open }) {
   return html`<aside class="inspector workbench-inspector" aria-label=${t("Inspector")}>
     ${subject ? html`<${PanelHead} editor=${editor} subject=${subject}>${close}</${PanelHead}>` : html`<header class="diagram-panel-head"><div><h2>${t("The whole system")}</h2></div>${close}</header>`}
     <div class="workbench-panel" key=${subject?.subtitle} tabindex="0" role="group" aria-label=${subject?.title ?? t("The whole system")}>
+      ${!subject && !desk.blank && html`<div class="workbench-foot"><${Questions} workbench=${workbench} component=${null} /></div>`}
       ${subject ? html`<${Settings} editor=${editor} subject=${subject} />` : html`<${Guard} View=${SystemPanel} given=${{ workbench }} title=${t("The whole system")} />`}
       ${subject?.name && html`<${Live} desk=${desk} name=${subject.name} />`}
-      ${!desk.blank && (!subject || subject.name) && html`<footer class="workbench-foot">
-        <${Questions} workbench=${workbench} component=${subject?.name ?? null} />
-        ${subject && html`<${Faults} desk=${desk} name=${subject.name} />`}
+      ${!desk.blank && subject?.name && html`<footer class="workbench-foot">
+        <${Questions} workbench=${workbench} component=${subject.name} />
+        <${Faults} desk=${desk} name=${subject.name} />
       </footer>`}
     </div>
   </aside>`;

@@ -23,9 +23,12 @@ export function StatusStrip({ desk, acting }) {
   return html`<${VerdictStrip} desk=${desk} acting=${acting} first=${first} />`;
 }
 
-/** The component to size first, if any: the bottleneck, unless that is behind a queue and another one rejects users' requests. */
-function overloaded({ bottleneck, goodput }) {
+/** The component to size first, if any: the bottleneck, unless that is behind a queue and another one rejects users' requests.
+ *  More instances are no remedy for a deadlock or an attack. */
+function overloaded({ bottleneck, goodput, components }) {
   if (!bottleneck?.saturated || !(bottleneck.demand > 0)) return null;
+  const { stalled, exhausted } = components.get(bottleneck.component);
+  if (stalled || exhausted?.full) return null;
   const [main] = goodput.reasons;
   return (!bottleneck.awaited && ["rejected", "throttled"].includes(main?.reason) && main.component) || bottleneck.component;
 }
