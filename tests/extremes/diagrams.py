@@ -50,14 +50,16 @@ def every_kind() -> Json:
              {"do": "publish", "part": "store", "queue": "queue"}]
     endpoints = [{"name": "pay", "deed": "paid"}, {"name": "refund", "undoes": "paid"}, {"name": "ship", "deed": "shipped"}]
     threat = {"source": "shop", "target": "payments"}
+    parts = [
+        clients(20, asks=[{"part": "gateway"}]),
+        {"kind": "gateway", "name": "gateway", "routes": [{"target": "balancer"}, {"target": "shop"}]},
+        {"kind": "balancer", "name": "balancer", "target": "shop"}, service("shop", *steps, instances=2),
+        {"kind": "cache", "name": "cache", "target": "store"}, {"kind": "store", "name": "store", "instances": 3},
+        {"kind": "queue", "name": "queue", "target": "payments", "endpoint": "ship"},
+        {"kind": "function", "name": "function", "steps": [{"do": "work"}]},
+        {"kind": "service", "name": "payments", "endpoints": endpoints}]
     return {
-        "parts": [
-            clients(20, asks=[{"part": "gateway"}]), {"kind": "gateway", "name": "gateway", "target": "balancer"},
-            {"kind": "balancer", "name": "balancer", "target": "shop"}, service("shop", *steps, instances=2),
-            {"kind": "cache", "name": "cache", "target": "store"}, {"kind": "store", "name": "store", "instances": 3},
-            {"kind": "queue", "name": "queue", "target": "payments", "endpoint": "ship"},
-            {"kind": "function", "name": "function", "steps": [{"do": "work"}]},
-            {"kind": "service", "name": "payments", "endpoints": endpoints}],
+        "parts": [part | {"guessed": ["price"]} for part in parts],
         "links": [{"source": "balancer", "target": "shop"}], "agreements": [{"deeds": ["paid", "shipped"]}],
         "threats": {"forged": threat, "changed": threat, "replayed": threat, "lying": {"store": "store"}}}
 
