@@ -22,7 +22,7 @@ MOMENTS = {
     "sharded-files": ("hdfs-lost-rack", 698),
     "map-reduce": ("mapreduce-slow-disk", 33),
     "architecture": ("architecture-shop-checkout", 12),
-    "workbench": ("architecture-cache-flushed", 22),
+    "workbench": ("architecture-autoscaling", 50),
     "edge": ("edge-uplink-hour", 1500),
     "federated-learning": ("federated-two-liars", 10.75),
 }
