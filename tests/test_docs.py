@@ -59,7 +59,8 @@ OWN = re.compile(r"\bmy[-_]")
 
 PRELUDE = """set -eu
 curl() { command curl --fail-with-body "$@"; }
-jq() { "$PYTHON" -c 'import functools, json, sys; print(functools.reduce(dict.__getitem__, sys.argv[1].split(".")[1:], json.load(sys.stdin)))' "$2"; }
+jq() { "$PYTHON" -c 'import functools, json, sys
+print(functools.reduce(dict.__getitem__, sys.argv[1].split(".")[1:], json.load(sys.stdin)))' "$2"; }
 sleep() { exit 1; }
 """
 """The script fails on a rejected request, or on a run that does not finish immediately. jq need not be installed."""

@@ -95,4 +95,5 @@ def assumptions(lab: Lab, now: Tested, more: Sequence[str] = ()) -> list[str]:
         about_faults.append(Phrase(N_("Temporary faults are left out.")))
     return [
         Phrase(slo, slo=slo_text(now.trial.slo)), Phrase(N_("Load: {load}."), load=load_text(*load_of(now.trial.config, now.measured))),
-        *(about_faults or [Phrase(N_("No faults from the scenario."))]), *more, Phrase(N_("One seed, {time} measured."), time=seconds(now.measured.span_s))]
+        *(about_faults or [Phrase(N_("No faults from the scenario."))]), *more,
+        Phrase(N_("One seed, {time} measured."), time=seconds(now.measured.span_s))]
