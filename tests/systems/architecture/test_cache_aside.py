@@ -2,6 +2,7 @@
 
 import pytest
 
+from simulator.systems.architecture.kernel.databases import VERSION_STRIDE
 from tests.systems.architecture.diagrams import answered, built, clients, constant, go
 from tests.systems.architecture.test_routes import is_binomial
 
@@ -69,7 +70,7 @@ def test_filled_entry_has_the_version_that_was_read():
     run = go(built(alone), 3)
     while run.state.cache_entries["expires"][0, 0] < 0 or run.cells.in_system:
         run.advance(run.now_ns + 100_000)
-    assert run.state.cache_entries["version"][0, 0] == run.cells.version > 100 and not run.summary()["breaches"]
+    assert run.state.cache_entries["version"][0, 0] // VERSION_STRIDE == run.cells.version > 100 and not run.summary()["breaches"]
 
 
 def test_database_takes_all_reads_and_becomes_the_bottleneck_when_the_cache_is_down():
@@ -108,3 +109,13 @@ def test_read_replicas_share_the_misses(reads):
     primary, *replicas = run.state.nodes["responses"][-3:].tolist()
     misses, writes = lookups(run)[1], run.summary()["requests"][1]["ok"]
     assert [primary - writes, *replicas] == pytest.approx([misses / 3] * 3 if reads == "any" else [misses, 0, 0], abs=1)
+
+
+@pytest.mark.parametrize("cache", ["", "cache"])
+@pytest.mark.parametrize(("written", "is_stale"), [("db", True), ("orders", False)])
+def test_read_your_writes_concerns_only_the_database_that_was_written(cache, written, is_stale):
+    replicas = {"instances": 3, "reads": "any", "lag": constant(500)}
+    config = shop(step={"cache": cache}, db=replicas, users={"people": 5, "things": 1}, writes=0.3)
+    config["parts"][1]["endpoints"][1]["steps"][0] |= {"part": written, "cache": ""}
+    config["parts"].append({"kind": "store", "name": "orders", "write": constant(1)})
+    assert list(drained(config, 3).cluster.telling.breaches) == (["reads_own_writes"] if is_stale else [])

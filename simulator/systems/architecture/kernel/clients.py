@@ -10,6 +10,7 @@ from simulator.parts.load.buckets import bucket_of
 from simulator.parts.load.rate_curve import expected_until, reached_at
 from simulator.parts.load.workload import FIRST_THOUGHTS, think_time, zipf
 from simulator.systems.architecture.kernel.connections import address_of
+from simulator.systems.architecture.kernel.databases import VERSION_STRIDE
 from simulator.systems.architecture.kernel.draws import derive_draw
 from simulator.systems.architecture.kernel.enums import EventKind, Invariant, Outcome, Stage
 from simulator.systems.architecture.kernel.events import (
@@ -194,7 +195,7 @@ def record_latency(s: View, c: Cells, row: int) -> None:
 
 @plain
 def check_read_your_writes(s: View, c: Cells, row: int) -> None:
-    """Remember a user's last write, and report a later read of that key that returned an older version."""
+    """Remember a user's last write, and report a later read of that key that returned an older version from the same database."""
     task, address = s.tasks[row], address_of(s, row)
     if address == ANONYMOUS:
         return
@@ -202,5 +203,6 @@ def check_read_your_writes(s: View, c: Cells, row: int) -> None:
     key, version, acknowledged = last_write[0], last_write[1], last_write[2]
     if task.version_written >= 0:
         last_write[0], last_write[1], last_write[2] = task.key, task.version_written, c.now
-    elif 0 <= task.version_read < version and task.key == key and task.sent >= acknowledged:
+    elif (0 <= task.version_read < version and task.version_read % VERSION_STRIDE == version % VERSION_STRIDE
+          and task.key == key and task.sent >= acknowledged):
         report_violation(s, c, Invariant.READ_YOUR_WRITES, row, task.key)

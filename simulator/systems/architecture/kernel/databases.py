@@ -11,6 +11,8 @@ RESEND_INTERVAL = 100_000_000
 """A write that could not reach a replica is sent again after this time."""
 DRAWS_PER_WRITE = 1 << 12
 """More than there are nodes: each write draws a separate replication lag for each."""
+VERSION_STRIDE = 1 << 10
+"""More than there are components. A version is the write's number times this, plus its database; an unwritten key has the number 0."""
 
 
 @plain
@@ -19,9 +21,10 @@ def write(s: View, c: Cells, row: int) -> None:
     task = s.tasks[row]
     database = s.components[task.component]
     c.version += 1
-    s.versions[task.node, task.key] = task.version_written = task.version_read = c.version
+    version = c.version * VERSION_STRIDE + task.component
+    s.versions[task.node, task.key] = task.version_written = task.version_read = version
     if database.leader >= 0:
-        s.versions[database.leader, task.key] = c.version  # after a handover, the old leader forwards the writes that it had begun
+        s.versions[database.leader, task.key] = version  # after a handover, the old leader forwards the writes that it had begun
     for replica in range(database.first_node, database.first_node + database.node_count):
         if replica != task.node:
             replicate_write(s, c, row, replica)

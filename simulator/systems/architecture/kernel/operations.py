@@ -95,7 +95,7 @@ def execute_immediate(s: View, c: Cells, row: int, code: Opcode) -> None:
     elif code == Opcode.CACHE_INVALIDATE:
         cache_invalidate(s, s.nodes[task.node].cache, task.key)
     elif code == Opcode.READ:
-        task.version_read = s.versions[task.node, task.key]
+        task.version_read = max(s.versions[task.node, task.key], task.component)  # see VERSION_STRIDE
     elif code == Opcode.WRITE:
         write(s, c, row)
     elif code == Opcode.APPLY_EFFECT:
