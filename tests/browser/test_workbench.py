@@ -7,7 +7,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import run_id, run_scenario, seek, wait_until_done
-from tests.front.canvas import add, connect, drag, middle, part
+from tests.conftest import PATIENCE_MS
+from tests.front.canvas import add, connect, drag, middle, part, swipe
 from tests.importers.traces.written import Piece, numbered, otlp
 
 pytestmark = pytest.mark.proof
@@ -124,6 +125,21 @@ def test_the_keyboard_alone_draws_a_running_system(page):
     assert saved(page)["positions"]["service"][1] == run["positions"]["service"][1] + 16
     crashed = edited(page, lambda: page.keyboard.press("c"))
     assert [action["target"] for action in crashed["journal"]] == ["service-0"]
+
+
+def test_a_finger_draws_a_running_system_on_a_phone(browser, stack):
+    with browser.new_context(base_url=stack.url, viewport={"width": 390, "height": 844}, has_touch=True, is_mobile=True) as phone:
+        page = phone.new_page()
+        page.set_default_timeout(PATIENCE_MS)
+        page.goto("/draw/")
+        for title in ("Clients", "Service", "Database"):
+            page.get_by_role("button", name=f"Add: {title}", exact=True).tap()
+        part(page, "users").tap()
+        swipe(page, middle(page.locator('[data-handle="users"]')), middle(part(page, "service")))
+        assert [bool(component["answered"]) for component in saved(page)["summary"]["parts"][1:]] == [True, False]
+        expect(part(page, "database")).to_be_in_viewport(ratio=1)  # although the timeline has taken part of the canvas
+        page.locator('[data-handle="service"]').tap()
+        assert edited(page, part(page, "database").tap)["summary"]["parts"][2]["answered"]
 
 
 def test_an_error_points_at_its_component_and_the_last_run_stays(page):

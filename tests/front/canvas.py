@@ -1,4 +1,4 @@
-"""Gestures on the canvas of the diagram editor, as a person makes them with a mouse."""
+"""Gestures on the canvas of the diagram editor, as a person makes them with a mouse or a finger."""
 
 from playwright.sync_api import expect
 
@@ -26,6 +26,13 @@ def drag(page, start, end):
     page.mouse.down()
     page.mouse.move(*end, steps=3)
     page.mouse.up()
+
+
+def swipe(page, start, end):
+    """A drag with one finger."""
+    session = page.context.new_cdp_session(page)
+    for kind, points in (("touchStart", [start]), ("touchMove", [end]), ("touchEnd", [])):
+        session.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": [{"x": x, "y": y} for x, y in points]})
 
 
 def connect(page, source, target):

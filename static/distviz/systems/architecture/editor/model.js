@@ -15,6 +15,7 @@ import { freePlace } from "./placement.js";
 import { UndoHistory } from "./undo_history.js";
 
 const MESSAGE_MS = 8000;
+const NOTES_HEIGHT = 40; // at the bottom of the canvas
 
 export class Editor {
   /** null, {components: [names]} or {arrow: [source, target]}. */
@@ -185,6 +186,15 @@ export class Editor {
       this.dragged.value = null;
       this.apply({ ...this.diagram.peek(), positions }, this.selection.peek(), field);
     });
+  }
+
+  /** Fits the diagram again if all of it is visible now, but would not be on a canvas of this size. */
+  keepVisible(width, height) {
+    const { cards, transform: { zoom }, ...before } = this.geometry.peek();
+    if (this.dragged.peek() || (width >= before.width && height >= before.height)) return;
+    const showsAll = (view) => [...cards.values()].every((card) => encloses(view, card));
+    const next = { ...this.view, width: width / zoom, height: (height - NOTES_HEIGHT) / zoom };
+    if (showsAll(this.view) && !showsAll(next)) this.viewport.value = null;
   }
 
   /** Lays `diagram` out along the longer side of the canvas, and shows all of it. */

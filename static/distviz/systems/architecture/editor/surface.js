@@ -75,7 +75,11 @@ function usePicture(element, editor, entry, isOnStage) {
       entry.stale = true;
     };
     Object.assign(entry, { picture, shown: null, stale: false });
-    const resize = () => redraw(picture.resize(element.current.clientWidth, element.current.clientHeight));
+    const resize = () => {
+      const { clientWidth, clientHeight } = element.current;
+      editor.keepVisible(clientWidth, clientHeight);
+      redraw(picture.resize(clientWidth, clientHeight));
+    };
     const paint = () => redraw(picture.setTheme(readTheme()));
     paint();
     resize();

@@ -72,7 +72,7 @@ export class Diagram {
 
   #fitInto(left, top) {
     const bounds = boundsOf([...this.boxes.values(), ...this.bandBoxes()]);
-    const [above, below] = this.height < 380 ? [20, 8] : [MARGIN.top, MARGIN.bottom];
+    const [above, below] = this.height < 380 ? [20, 8] : [MARGIN.top, this.width < 480 ? 48 : MARGIN.bottom]; // a phone has a button there
     const area = { x: left + MARGIN.side, y: top + above, width: this.width - left - 2 * MARGIN.side, height: this.height - top - above - below };
     const zoom = Math.max(0.01, Math.min(1, area.width / (bounds.width || 1), area.height / (bounds.height || 1)));
     const spare = area.height - bounds.height * zoom;
