@@ -92,8 +92,8 @@ class ScenarioDocument(Part):
         return list(self._deeds[1])
 
     def document(self) -> dict:
-        """The JSON that `parse` turns into an equal ScenarioDocument."""
-        return self.model_dump(mode="json", by_alias=True, exclude_none=True) | {"config": self.config}
+        """The JSON that `parse` turns into an equal ScenarioDocument. It is a copy, which the caller may change."""
+        return self.model_dump(mode="json", by_alias=True, exclude_none=True)
 
     def recordings(self) -> list[str]:
         """The keys of the Recordings that the Config names."""

@@ -29,6 +29,12 @@ def test_the_smallest_document_is_the_defaults():
     assert document.config["strategy"]["name"] == "power_of_two"
 
 
+def test_editing_the_json_of_a_scenario_leaves_the_scenario_unchanged():
+    scenario = parse(BASE)
+    scenario.document()["config"]["strategy"]["name"] = "random"
+    assert scenario.config["strategy"]["name"] == scenario.document()["config"]["strategy"]["name"] == "power_of_two"
+
+
 @pytest.mark.parametrize(("config", "field", "right"), [
     ({"arrivals": 5}, "config.arrivals", "law is one of"),
     ({"arrivals": {"law": "poison"}}, "config.arrivals.law", "bursty, closed, curve, deterministic, poisson, recorded"),
