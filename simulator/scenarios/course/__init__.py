@@ -1,0 +1,1 @@
+"""The built-in course: its chapters, and a page with a question for each concept."""
