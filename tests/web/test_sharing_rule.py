@@ -8,6 +8,7 @@ import pytest
 
 from simulator.runs import Mistake, service
 from simulator.runs.access import Who
+from simulator.runs.course.models import Answer, CourseClass, FinishedStory, Membership
 from simulator.runs.experiments.creation import create_question
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario, Try
 from simulator.runs.owners.ownership import owned_models
@@ -26,8 +27,8 @@ LANES = [{"title": "a", "config": {}}, {"title": "b", "config": {"strategy": {"n
 COLLECTIONS = {Run: "runs", Comparison: "comparisons", Experiment: "experiments", Hunt: "hunts", Scenario: "scenarios"}
 """The models that can be based on a recording or a scenario."""
 
-WITHOUT_RECORDINGS = {Recording, Challenge, Assignment, Try, HandIn}
-"""The recording itself; a challenge cannot replay one; the others only point to challenges and runs. See the tests at the end."""
+WITHOUT_RECORDINGS = {Recording, Challenge, Assignment, Try, HandIn, CourseClass, Membership, Answer, FinishedStory}
+"""The recording itself; a challenge cannot replay one; the others point to challenges, runs or the course. See the tests at the end."""
 
 
 @pytest.fixture

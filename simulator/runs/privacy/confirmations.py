@@ -9,6 +9,7 @@ from django.utils.text import capfirst
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see
+from simulator.runs.course.models import Answer, CourseClass, FinishedStory, Membership
 from simulator.runs.models import Assignment, Challenge, Comparison, Experiment, HandIn, Hunt, Recording, Run, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
@@ -40,7 +41,8 @@ def deletion_warning(item: Owned, who: Who) -> Phrase | None:
 def account_deletion_warnings(user: AbstractBaseUser, who: Who) -> list[Phrase]:
     """The objects deleted with an account, and the effect on other users' objects."""
     counts = {kind._meta.verbose_name_plural: kind.objects.filter(owner=user).count()
-              for kind in (Scenario, Recording, Run, Comparison, Hunt, Experiment, Challenge, Assignment, HandIn)}
+              for kind in (Scenario, Recording, Run, Comparison, Hunt, Experiment, Challenge, Assignment, HandIn,
+                           CourseClass, Membership, Answer, FinishedStory)}
     branches = Run.objects.filter(parent__owner=user).exclude(owner=user).count()
     recordings = Recording.objects.filter(owner=user).defer("arrays")
     names = _named([item for recording in recordings for item in _replaying(recording) if item.owner_id != user.pk], who)

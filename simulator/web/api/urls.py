@@ -4,6 +4,7 @@ from django.urls import path, re_path
 
 from simulator.web.api import docs, scenarios, systems
 from simulator.web.challenges import api as challenges
+from simulator.web.course import api as course
 from simulator.web.experiments import api as experiments, exports_api as experiment_exports, questions_api as questions
 from simulator.web.histories import api as histories
 from simulator.web.hunts import api as hunts
@@ -82,6 +83,9 @@ urlpatterns = [
     path("assignments/<uuid:id>/", challenges.OneAssignment.as_view()),
     path("assignments/<uuid:id>/hand-ins/", challenges.HandIns.as_view()),
     path("assignments/<uuid:id>/results.csv", challenges.ResultsCSV.as_view()),
+    path("course/progress/", course.OwnProgress.as_view()),
+    path("course/answers/", course.Answers.as_view()),
+    path("course/scenarios/", course.Stories.as_view()),
     path("recordings/", recordings.Recordings.as_view()),
     path("recordings/preview/", recordings.Preview.as_view()),
     path("recordings/architecture/", recordings.Architecture.as_view()),

@@ -1,0 +1,1 @@
+"""The course as learners and teachers use it: outlines, progress and classes."""

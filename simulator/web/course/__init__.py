@@ -1,0 +1,1 @@
+"""Pages and REST endpoints of the course."""

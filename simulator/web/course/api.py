@@ -1,0 +1,72 @@
+"""REST endpoints for a learner's progress."""
+
+from django.utils.translation import gettext_noop as N_
+from rest_framework import serializers as s
+from rest_framework.request import Request
+from rest_framework.response import Response
+
+from simulator.runs.course import service
+from simulator.web.api.base import Api, checked
+from simulator.web.api.schema import operation
+
+
+class NewCourseAnswer(s.Serializer):
+    """A choice for the question of a concept page."""
+
+    concept = s.SlugField(max_length=60)
+    choice = s.SlugField(max_length=60)
+
+
+class CourseAnswer(NewCourseAnswer):
+    """The answer that counts: the first one given."""
+
+    right = s.BooleanField()
+
+
+class FinishedScenario(s.Serializer):
+    """A built-in scenario whose story was finished."""
+
+    scenario = s.SlugField(max_length=80)
+
+
+class CourseProgress(s.Serializer):
+    """A learner's answers, finished stories and solved challenges."""
+
+    answers = s.DictField(child=s.CharField(), help_text=N_("The first choice for each concept."))
+    scenarios = s.ListField(child=s.CharField())
+    challenges = s.ListField(child=s.CharField())
+
+
+class OwnProgress(Api):
+    """The caller's progress."""
+
+    @operation(N_("Get your progress in the course."), CourseProgress)
+    def get(self, request: Request) -> Response:
+        found = service.progress(self.who)
+        return Response({"answers": found.answers, "scenarios": sorted(found.scenarios), "challenges": sorted(found.challenges)},
+                        headers={"Cache-Control": "no-store"})
+
+    @operation(N_("Delete your answers and finished stories. Solved challenges are kept."), None, status=204)
+    def delete(self, request: Request) -> Response:
+        service.reset_progress(self.who)
+        return Response(status=204)
+
+
+class Answers(Api):
+    """The caller's answers."""
+
+    @operation(N_("Answer the question of a concept page. Only your first answer is kept."), CourseAnswer, 400, 415, body=NewCourseAnswer)
+    def post(self, request: Request) -> Response:
+        body = checked(NewCourseAnswer, request)
+        choice = service.record_answer(self.who, body["concept"], body["choice"])
+        return Response({"concept": body["concept"], "choice": choice, "right": service.is_right(body["concept"], choice)})
+
+
+class Stories(Api):
+    """The caller's finished stories."""
+
+    @operation(N_("Record that you have finished the story of a built-in scenario."), FinishedScenario, 400, 415, body=FinishedScenario)
+    def post(self, request: Request) -> Response:
+        body = checked(FinishedScenario, request)
+        service.record_story(self.who, body["scenario"])
+        return Response(body)
