@@ -94,7 +94,7 @@ class Recording:
         self._forget_ends()
         gauges, gauges_meta = self.gauges.take()
         made = {**messages, **timers, **gauges, "disk": disk, "samples": self._sampled(), "meta": {"messages": meta, **gauges_meta}}
-        made |= {name: rows.get(name, []) for name in ROWS}
+        made |= {name: rows.get(name, []) for name in ROWS} | cluster.telling.display.take()
         made["changes"] = [Change({"at_ns": at_ns, "node": id, "field": name, **to_json((kind, what), self.known), "event": event}, value)
                            for (at_ns, id, name, kind, what, event), value in zip(made["changes"], cluster.telling.values, strict=True)]
         cluster.telling.values = []
@@ -117,6 +117,7 @@ class Recording:
         cluster = self._cluster
         cluster.settle()
         cluster.telling.trace.take()
+        cluster.telling.display.take()
         fates = cluster.rows[(self._first - cluster.base) * SIZE + FATE::SIZE]
         self._carried = [number for number in self._carried if cluster.fate(number) in (IN_FLIGHT, WAITING)] + [
             number for number, fate in enumerate(fates, self._first) if fate in (IN_FLIGHT, WAITING)]

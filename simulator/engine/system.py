@@ -70,6 +70,7 @@ class System:
     points:     named points at which an Action can crash a node, with a title each.
     gauges:     name -> (title, unit, function of the cluster): read after every change, so without side effects; None: unknown.
     metrics:    metrics(cluster) -> [(key, title, value, unit)]: what the summary tells beside the usual.
+    output:     output(cluster) -> what the run has computed, as JSON of a bounded size: `output` of the summary.
     error_metrics: keys of those metrics that count what clients were answered wrongly; they lead where runs are compared.
     experiment_metrics: keys of those metrics that an Experiment estimates over many seeds, the most telling first; (): it has no such Experiments.
     quorums:    quorums(config) -> parts.legs.Quorums by which keys are written and read where that alone decides how stale reads
@@ -140,6 +141,7 @@ class System:
     costs: Callable | None = None
     node_count: Callable | None = None
     ignored_settings: Callable | None = None
+    output: Callable | None = None
     cache: dict = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __repr__(self) -> str:

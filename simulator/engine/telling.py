@@ -9,6 +9,7 @@ from array import array
 from collections import Counter
 from itertools import compress
 
+from simulator.engine.display_log import DisplayLog
 from simulator.engine.field_diff import WHOLE, edit
 from simulator.engine.failure import note_property
 from simulator.engine.plain import ATOMS, plain
@@ -60,6 +61,7 @@ class Telling:
         self.hashed = 0  # rows before this one are in the digest
         self.settled_at = 0
         self._sent: Counter[int] = Counter()
+        self.display = DisplayLog()
         self.revision = 0  # grows with every change of a node and every row
 
     def changed(self, world, node) -> None:

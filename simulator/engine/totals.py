@@ -41,6 +41,7 @@ def summary(run) -> dict:
         "reached": {one.key: telling.reached.get(one.key) for one in telling.properties if not one.always},
         "metrics": [{"key": key, "title": title, "value": value, "unit": unit} for key, title, value, unit in metrics],
         "span_s": span_s, "engine_version": ENGINE_VERSION, "digest": run.trace.digest() if run.keep else None,
+        **({"output": run.facts.output(cluster)} if run.facts.output else {}),
     }
 
 

@@ -9,6 +9,7 @@ shuffle       how reducers fetch map output          batched_shuffle    the same
 heartbeats    a worker's periodic messages           elision            when those are computed instead of sent
 jobs, plan    real jobs, input and expected output   reading, serving   data transfers between workers
 file_system   the job's output and master election   phases             the timing of an attempt
+data_flow     sample records for the picture         output             the output, checked, for the results
 """
 
 from simulator.engine.action import ActionSpec, Param
@@ -23,7 +24,7 @@ from simulator.systems.map_reduce.costs import costs
 from simulator.systems.map_reduce.elision import resume_before_action
 from simulator.systems.map_reduce.file_system import FileSystem
 from simulator.systems.map_reduce.master import Master
-from simulator.systems.map_reduce.measures import GAUGES, MEASURES, metrics
+from simulator.systems.map_reduce.measures import GAUGES, MEASURES, job_output, metrics
 from simulator.systems.map_reduce.messages import MESSAGES
 from simulator.systems.map_reduce.properties import PROPERTIES
 from simulator.systems.map_reduce.story import STORY
@@ -103,6 +104,7 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
            "worker": ("running", "outputs", "copied_mb")},
     gauges=GAUGES,
     metrics=metrics,
+    output=job_output,
     measures=MEASURES,
     experiment_metrics=("job_s", "map_s", "copies", "again", "copied_mb"),
     default_axes={"backups.on": (False, True), "slow_workers": (0, 1, 2)},

@@ -6,6 +6,7 @@ The node represents a replicated file system such as GFS: a crash or a disk wipe
 from dataclasses import dataclass, field
 
 from simulator.engine.actor import Node
+from simulator.systems.map_reduce import data_flow
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.jobs import Pair
 from simulator.systems.map_reduce.messages import InCharge, MapOutput, NoteMap, Rename, Renamed, TakeCharge, WriteOutput, Written
@@ -62,6 +63,7 @@ class FileSystem(Node[Config]):
         store, ok = self.store, True
         if m.job > store.job:
             self.store = store = Files(store.epoch + 1, m.job, (src, m.born_ns), 1)
+            data_flow.begin_job(self.cluster, m.job)
         elif m.job < store.job or store.holder != (src, m.born_ns):
             gone = src == store.holder[0] or m.after == store.epoch
             ok = m.job == store.job and gone and not store.outcome and may_start_master(store.starts, self.options)
@@ -103,6 +105,7 @@ class FileSystem(Node[Config]):
     def _change(self, part: int, attempt: str, pairs: tuple[Pair, ...]) -> None:
         self.store.output[part] = pairs
         self.changed = (part, attempt, len(pairs))
+        data_flow.record_output(self.cluster, part, pairs)
 
     def _is_obsolete(self, attempt: str) -> bool:
         """Whether the attempt belongs to an earlier job."""

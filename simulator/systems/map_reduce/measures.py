@@ -14,6 +14,7 @@ from simulator.parts.hashing import hadoop_hash
 from simulator.systems.map_reduce.client import Client
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.file_system import FileSystem
+from simulator.systems.map_reduce.output import MAX_RECORDS, describe
 from simulator.systems.map_reduce.plan import MapResult, plan
 from simulator.systems.map_reduce.state import MAP, REDUCE, Job
 from simulator.systems.map_reduce.task_attempt import TaskAttempt
@@ -129,6 +130,12 @@ def tracked_key_rows(world: World[Config]) -> list[Row]:
         ("reducer", N_("Reducer assigned to the tracked key"), part, ""),
         ("value", N_("Output value of the tracked key"), " ".join(map(str, value)) if isinstance(value, tuple) else value, ""),
     ]
+
+
+def job_output(world: World[Config]) -> dict[str, object] | None:
+    """The committed output of the latest job; None if the input has no records."""
+    job_plan, files = plan(world), world.of(FileSystem)[0].store.output
+    return {"files": len(files), **describe(job_plan, files, MAX_RECORDS)} if job_plan.has_records else None
 
 
 def metrics(world: World[Config]) -> list[Row]:

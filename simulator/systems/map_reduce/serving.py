@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from simulator.engine.clock import ns_from_s
+from simulator.systems.map_reduce import data_flow
 from simulator.systems.map_reduce.messages import Fetch, Pieces, PiecesComing, SplitComes
 from simulator.systems.map_reduce.shuffle import partition_mb
 
@@ -44,7 +45,9 @@ def _announce(worker: Worker, name: str, about: TransferKey) -> None:
     transfer = worker.transfers[name, about]
     if isinstance(about[1], str):
         worker.send(about[1], SplitComes(about[0], transfer.until_ns))
-    elif 2 * transfer.cost_ns >= ns_from_s(worker.options.failures.answer_s):
+        return
+    data_flow.record_transfer(worker, about[1], transfer.until_ns - transfer.cost_ns, transfer.until_ns)
+    if 2 * transfer.cost_ns >= ns_from_s(worker.options.failures.answer_s):
         worker.send(about[0], PiecesComing(about[1].attempt, transfer.until_ns))
 
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from simulator.engine.clock import S, ns_from_s
 from simulator.engine.words import N_
 from simulator.engine.world import World
-from simulator.systems.map_reduce import phases
+from simulator.systems.map_reduce import data_flow, phases
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.messages import Copied, Fetch, FetchFailed, GetMapOutputs, MapOutput, MapOutputs, Pieces, PiecesComing
 from simulator.systems.map_reduce.plan import plan
@@ -136,6 +136,7 @@ def count_shuffled(worker: Worker, attempt: TaskAttempt, mb: float) -> None:
 
 def report_failures(worker: Worker, attempt: TaskAttempt, maps: tuple[int, ...]) -> None:
     """Report fetch failures to the master, which applies rule 6."""
+    data_flow.record_fetch_failure(worker, attempt, maps)
     worker.note(N_("cannot fetch the input of {attempt} from {worker}"), attempt=attempt.id,
                 worker=attempt.shuffle.locations[maps[0]].worker)
     worker.send(worker.master, FetchFailed(attempt.id, tuple(attempt.shuffle.locations[number].attempt for number in maps)))
@@ -158,6 +159,7 @@ def reduce_if_complete(worker: Worker, attempt: TaskAttempt) -> None:
     """Rule 3: once the partitions of all map tasks have been fetched, merge them and reduce."""
     shuffle, config = attempt.shuffle, worker.options
     worker.update_view(attempt)
+    data_flow.record_fetched(worker, attempt)
     if shuffle.count < config.splits or attempt.phase != COPY:
         return
     attempt.request = None

@@ -5,7 +5,7 @@ from math import ceil
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
 from simulator.engine.world import node_as
-from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats, measures, phases, reading, serving, shuffle
+from simulator.systems.map_reduce import batched_shuffle, data_flow, elision, heartbeats, measures, phases, reading, serving, shuffle
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.file_system import attempt_number
 from simulator.systems.map_reduce.messages import (
@@ -278,6 +278,7 @@ class Worker(Node[Config]):
     def on_mapped_timeout(self, id: str) -> None:
         """Store the output on the local disk and notify the master, or fail if the attempt crashes."""
         attempt = self.attempts[id]
+        data_flow.record_map(self, attempt)
         if attempt.crash >= 0:
             self._fail(attempt, attempt.crash)
             return

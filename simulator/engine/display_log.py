@@ -1,0 +1,36 @@
+"""The `display` table of a segment: values that only a system's picture needs, such as sample records of a MapReduce job.
+
+Unlike the fields of nodes, these values are not part of the digest and do not appear in the inspector or in explanations. The
+simulation must not depend on them.
+"""
+
+from collections.abc import Mapping
+
+Value = Mapping[str, object]
+"""A JSON object. It must not be modified after it has been logged."""
+
+
+class DisplayLog:
+    """A map from keys to values, with its changes in the current window."""
+
+    def __init__(self) -> None:
+        self._latest: dict[str, Value] = {}
+        self._rows: list[Value] = []
+
+    def put(self, at_ns: int, key: str, value: Value | None) -> None:
+        """Set the value of `key` from `at_ns` on. None removes the key."""
+        if value is not None:
+            self._latest[key] = {"at_ns": at_ns, "key": key, "value": value}
+            self._rows.append(self._latest[key])
+        elif self._latest.pop(key, None) is not None:
+            self._rows.append({"at_ns": at_ns, "key": key, "value": None})
+
+    def clear(self, at_ns: int) -> None:
+        """Remove all keys."""
+        for key in list(self._latest):
+            self.put(at_ns, key, None)
+
+    def take(self) -> dict[str, list[Value]]:
+        """End the window and return its table: the values at its start, then each change. Without any, there is no table."""
+        rows, self._rows = self._rows, list(self._latest.values())
+        return {"display": rows} if rows else {}
