@@ -10,6 +10,7 @@ from simulator.web import home, pages
 from simulator.web.accounts import organisation
 from simulator.web.accounts import pages as account_pages
 from simulator.web.challenges import pages as challenge_pages
+from simulator.web.course import pages as course_pages
 from simulator.web.experiments import pages as experiment_pages
 from simulator.web.histories import pages as history_pages
 from simulator.web.hunts import pages as hunt_pages
@@ -26,6 +27,11 @@ urlpatterns = [
     path("search-index/", home.index, name="search-index"),
     path("demonstration/", home.demonstrate, name="demonstration"),
     path("scenarios/<slug:key>/", pages.scenario, name="scenario"),
+    path("learn/", course_pages.overview, name="learn"),
+    path("learn/glossary/", course_pages.glossary, name="learn-glossary"),
+    path("learn/<slug:key>/", course_pages.concept, name="learn-concept"),
+    path("learn/<slug:key>/start/", course_pages.start, name="learn-start"),
+    path("learn/<slug:key>/trace/<int:lane>/", course_pages.trace, name="learn-trace"),
     path("draw/", workbench_pages.draw, name="draw"),
     path("runs/", pages.runs, name="runs"),
     path("runs/<uuid:id>/", pages.run, name="run"),

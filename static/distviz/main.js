@@ -6,6 +6,10 @@ import { loadWith, prepare } from "./lib/visit.js";
 
 // Each path stands in full: the server's hashed names are put in place of what is written here.
 const STAGES = { actors: () => import("./stage/stage_actors.js"), traffic: () => import("./systems/load_balancer/stage.js") };
+const ADAPTERS = {
+  actors: async () => (await import("./stage/adapter_actors.js")).actors,
+  traffic: async () => (await import("./systems/load_balancer/adapter_traffic.js")).traffic,
+};
 const PAGES = {
   admin_home: () => import("./authoring/home_choice.js"),
   admin_scenario: () => import("./authoring/scenario.js"),
@@ -13,6 +17,9 @@ const PAGES = {
   assignment: () => import("./challenge/assignment.js"),
   choose: () => import("./home/choose.js"),
   compare_new: () => import("./setup/new_comparison.js"),
+  concept: async ({ system }) => (await import("./course/concept.js")).starter(await byKernel(system, ADAPTERS)()),
+  course: () => import("./course/overview.js"),
+  course_list: () => import("./course/filter.js"),
   experiment: () => import("./experiment/experiment.js"),
   experiment_new: () => import("./experiment/new_experiment.js"),
   home: () => import("./home/home.js"),
@@ -33,7 +40,7 @@ let path = location.pathname;
 /** See lib/visit.js. The server gives the addresses of a system's modules: `data.system_module` for the stage, `parts` for other pages. */
 async function load(name, data, parts = []) {
   const [{ start }, own] = await Promise.all([
-    PAGES[name](data), data.system_module ? import(data.system_module) : undefined,
+    PAGES[name](data), data.system_module ? import(new URL(data.system_module, location.href)) : undefined,
     ...parts.map(async ({ system, part, url }) => addSystemPart(system, part, await import(url))),
   ]);
   return (root) => {

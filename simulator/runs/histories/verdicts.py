@@ -130,5 +130,9 @@ def prepare(run: Run) -> History:
 
 
 def _verdicts(run_id: UUID) -> dict:
-    history = prepare(Run.objects.get(pk=run_id))
+    return verdicts_on(prepare(Run.objects.get(pk=run_id)))
+
+
+def verdicts_on(history: History) -> dict:
+    """`verdicts` for the history of a run's clients."""
     return judgement(Read("", history, transactional=any(one.f == "txn" for one in history.operations)))

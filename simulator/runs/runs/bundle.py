@@ -5,6 +5,7 @@ bytes (little-endian).
 """
 
 import zlib
+from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from simulator.engine.words import N_
@@ -35,19 +36,20 @@ def bundle_of(run: Run, bytes_at_most: int) -> Bundle:
     return web_jobs.call(_bundle_of, run, bytes_at_most)
 
 
-def _bundle_of(run: Run, bytes_at_most: int) -> Bundle:
-    whole = _packed(run, STEPS[0], bytes_at_most)
+def bundle_payloads(payloads: Callable[[], Iterable[bytes]], bytes_at_most: int) -> Bundle:
+    """Like `bundle_of`, for the segments that each call of `payloads` returns."""
+    whole = _packed(payloads(), STEPS[0], bytes_at_most)
     if whole is not None:
         return Bundle(whole, 1)
     found, first, last = None, 1, len(STEPS) - 1
     while first < last:  # binary search: later steps give smaller blocks
         middle = (first + last) // 2
-        block = _packed(run, STEPS[middle], bytes_at_most)
+        block = _packed(payloads(), STEPS[middle], bytes_at_most)
         if block is None:
             first = middle + 1
         else:
             found, last = block, middle
-    found = found or _packed(run, STEPS[-1], LONGEST)
+    found = found or _packed(payloads(), STEPS[-1], LONGEST)
     if found is None:
         sentence = N_("This run is too long to export as a single file, even if only some of its requests or messages are included. "
                       "Reduce duration_s.")
@@ -55,14 +57,23 @@ def _bundle_of(run: Run, bytes_at_most: int) -> Bundle:
     return Bundle(found, STEPS[first][0])
 
 
-def _packed(run: Run, step: tuple[int, int], bytes_at_most: int) -> bytes | None:
-    """The block at one sampling step, or None if it exceeds `bytes_at_most`."""
-    every = {"requests": step[0], "messages": step[0], "timers": step[1]}
-    compressor, block = zlib.compressobj(LEVEL), bytearray()
+def _bundle_of(run: Run, bytes_at_most: int) -> Bundle:
+    return bundle_payloads(lambda: _stored(run), bytes_at_most)
+
+
+def _stored(run: Run) -> Iterator[bytes]:
     for number in range(run.segment_count):
         payload = segment_payload(run, number)
         if payload is None:
             raise Mistake("", N_("This run was deleted while it was being read."), status=404)
+        yield payload
+
+
+def _packed(payloads: Iterable[bytes], step: tuple[int, int], bytes_at_most: int) -> bytes | None:
+    """The block at one sampling step, or None if it exceeds `bytes_at_most`."""
+    every = {"requests": step[0], "messages": step[0], "timers": step[1]}
+    compressor, block = zlib.compressobj(LEVEL), bytearray()
+    for payload in payloads:
         content = codec.thinned(payload, every)
         block += compressor.compress(len(content).to_bytes(LENGTH, "little") + content)
         if len(block) > bytes_at_most:

@@ -69,6 +69,14 @@ def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict]:
     return web_jobs.call(_explanations, run, list(moments_ns))
 
 
+def explanations_of_unsaved(run: Run, moments_ns: Iterable[int]) -> list[dict]:
+    """`explanations` for a finished run that is not in the database. Empty if its events cannot be explained."""
+    if registered()[run.document["system"]].kernel != "actors" or run.summary["events"] > STORY_EVENTS_AT_MOST:
+        return []
+    causality = _told(run)
+    return [_explained(run, causality, event) for event in _notable(causality.story, moments_ns)]
+
+
 def _explanations(run: Run, moments_ns: list[int]) -> list[dict]:
     causality = _causality(run, NOBODY)
     return [_explained(run, causality, event) for event in _notable(causality.story, moments_ns)]

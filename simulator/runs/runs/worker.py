@@ -166,6 +166,11 @@ def prepare(run: Run) -> play.Playing:
     return playing
 
 
+def final_summary(run: Run, playing: play.Playing) -> dict:
+    """The summary of a finished run that is not a branch."""
+    return summary_for(run, playing.summary() | flagged(run, playing) | advice_for(run)) | predicted(run)
+
+
 def flagged(run: Run, playing: play.Playing) -> dict:
     """What the judges say of a Run whose clients have a history: {"flags", "staleness" where theory has something to say of it}."""
     facts = registered()[run.document["system"]]

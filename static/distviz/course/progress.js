@@ -1,14 +1,61 @@
-// Records a learner's progress in the course.
+// A learner's progress in the course. The server keeps it; on the static site, and for visitors who may store nothing, the browser does.
 
 import { Refusal, ask } from "../lib/rest.js";
 
-/** Records that the story of the built-in scenario `key` was finished. Resolves to whether it was stored: a failure must not stop the stage. */
-export async function finishScenario(key) {
+const KEY = "distviz.course";
+
+let inBrowser = false;
+
+/** The progress, as {answers: {concept: choice}, scenarios, challenges}. `onServer`: what the server has, or null to use the browser's. */
+export function openProgress(onServer) {
+  inBrowser = !onServer;
+  return onServer ?? stored();
+}
+
+/** Records a choice, unless the question was answered before. Resolves to whether it was stored. */
+export function recordAnswer(concept, choice) {
+  if (!inBrowser) return send("POST", "/api/course/answers/", { concept, choice });
+  const progress = stored();
+  return store({ ...progress, answers: { [concept]: choice, ...progress.answers } });
+}
+
+/** Records that the story of the built-in scenario `key` was finished. Resolves to whether it was stored. */
+export function finishScenario(key) {
+  if (!inBrowser) return send("POST", "/api/course/scenarios/", { scenario: key });
+  const progress = stored();
+  return store({ ...progress, scenarios: [...new Set([...progress.scenarios, key])] });
+}
+
+/** Deletes the answers and finished stories. Resolves to whether that worked. */
+export function resetProgress() {
+  return inBrowser ? store({}) : send("DELETE", "/api/course/progress/");
+}
+
+async function send(...request) {
   try {
-    await ask("POST", "/api/course/scenarios/", { scenario: key });
+    await ask(...request);
     return true;
   } catch (error) {
     if (error instanceof Refusal) return false;
     throw error;
+  }
+}
+
+function stored() {
+  let found = null;
+  try {
+    found = JSON.parse(localStorage.getItem(KEY));
+  } catch {
+    // Storage is blocked or holds something else: start afresh.
+  }
+  return { answers: { ...found?.answers }, scenarios: Array.isArray(found?.scenarios) ? found.scenarios : [], challenges: [] };
+}
+
+function store(progress) {
+  try {
+    localStorage.setItem(KEY, JSON.stringify(progress));
+    return Promise.resolve(true);
+  } catch {
+    return Promise.resolve(false);
   }
 }

@@ -1,0 +1,102 @@
+"""The course's texts in one language, for its pages."""
+
+from dataclasses import dataclass
+
+from simulator.scenarios.challenges.library import challenges
+from simulator.scenarios.concepts import concepts
+from simulator.scenarios.content import in_language
+from simulator.scenarios.course import library
+from simulator.scenarios.course.document import Paper
+from simulator.scenarios.library import builtin
+
+
+@dataclass(frozen=True, slots=True)
+class Entry:
+    """A chapter, scenario or challenge: its title, and a sentence or paragraph about it."""
+
+    key: str
+    title: str
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Term:
+    """A glossary entry. `translation` is the term in the other language."""
+
+    key: str
+    title: str
+    translation: str
+    synonyms: tuple[str, ...]
+    text: str
+    chapter: str
+
+
+@dataclass(frozen=True, slots=True)
+class Page:
+    """A concept's page. `question` is JSON for static/distviz/course/question.js."""
+
+    term: Term
+    question: dict[str, object]
+    scenario: str
+    scenarios: tuple[Entry, ...]
+    challenge: Entry
+    related: tuple[Term, ...]
+    reading: tuple[Paper, ...]
+
+
+def concept_keys() -> list[str]:
+    """The concepts that have a page."""
+    return list(library.chapter_keys())
+
+
+def scenario_keys() -> dict[str, list[str]]:
+    """The keys of the built-in scenarios by system, in the order of the gallery."""
+    found: dict[str, list[str]] = {}
+    for key, document in builtin().items():
+        found.setdefault(document.system, []).append(key)
+    return found
+
+
+def term(key: str, language: str) -> Term:
+    """The glossary entry of a concept that has a page."""
+    concept = concepts()[key]
+    own, other = in_language(concept.terms, language), in_language(concept.terms, "en" if language.startswith("zh") else "zh-hans")
+    return Term(key, own[0], other[0] if other[0] != own[0] else "", (*own[1:], *other[1:]), in_language(concept.definition, language),
+                library.chapter_keys()[key])
+
+
+def chapter(key: str, language: str) -> Entry:
+    """A chapter's title and learning goal."""
+    found = library.chapters()[key]
+    return Entry(key, in_language(found.title, language), in_language(found.goal, language))
+
+
+def scenario(key: str, language: str) -> Entry:
+    """A built-in scenario's title and summary."""
+    found = builtin()[key]
+    return Entry(key, in_language(found.title, language), in_language(found.summary, language) or "")
+
+
+def challenge(key: str, language: str) -> Entry:
+    """A built-in challenge's title and task."""
+    found = challenges()[key]
+    return Entry(key, in_language(found.title, language), in_language(found.text, language))
+
+
+def page(key: str, language: str) -> Page:
+    """The page of a concept."""
+    found = library.page(key)
+    asked = found.question
+    texts = {name: in_language(getattr(asked, name), language) for name in ("caption", "ask", "context", "explanation")}
+    question = {**asked.model_dump(include={"from_ns", "pause_ns", "until_ns", "answer"}), **texts,
+                "choices": [{"key": choice.key, "label": in_language(choice.label, language)} for choice in asked.choices]}
+    related = tuple(term(other, language) for other in found.related if other in library.chapter_keys())
+    return Page(term(key, language), question, asked.scenario, tuple(scenario(name, language) for name in found.scenarios),
+                challenge(found.challenge, language), related, found.reading)
+
+
+def question_lanes(key: str, language: str) -> list[dict[str, object]]:
+    """The lanes of a concept's question as {"title", "config"}; empty if it shows the scenario as it is."""
+    question = library.page(key).question
+    suggested = builtin()[question.scenario].lanes(language)
+    return [suggested[place] for place in question.lanes]

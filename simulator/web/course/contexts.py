@@ -1,0 +1,96 @@
+"""The template contexts of the course's pages, in the active language. The server and the static site share them."""
+
+from dataclasses import dataclass
+from datetime import date
+
+from simulator.runs.course import content, live
+from simulator.runs.course.content import Entry, Term
+from simulator.runs.course.service import Outline, OutlineChapter
+from simulator.web import shown
+from simulator.web.course.links import ServerLinks
+from simulator.web.sharing import display
+
+Context = dict[str, object]
+
+
+@dataclass(frozen=True, slots=True)
+class Link:
+    """A concept, scenario or challenge with its URL."""
+
+    to: Entry | Term
+    url: str
+
+
+@dataclass(frozen=True, slots=True)
+class ChapterView:
+    """A chapter of the learner's course."""
+
+    number: int
+    about: Entry
+    concepts: list[Link]
+    challenge: Link
+    assigned: bool
+    due: date | None
+
+
+def overview(outline: Outline, links: ServerLinks) -> Context:
+    """All chapters."""
+    return _common(outline, _chapters(outline, links), links) | {"page_data": {}}
+
+
+def glossary(outline: Outline, links: ServerLinks) -> Context:
+    """All concepts, also those outside the learner's course. English terms are in alphabetical order, Chinese ones by chapter."""
+    language = shown.language()
+    terms = [_concept(key, links) for key in content.concept_keys()]
+    groups: dict[str, list[Link]] = {}
+    for link in terms if language.startswith("zh") else sorted(terms, key=lambda link: link.to.title.casefold()):
+        assert isinstance(link.to, Term)
+        heading = content.chapter(link.to.chapter, language).title if language.startswith("zh") else link.to.title[0].upper()
+        groups.setdefault(heading, []).append(link)
+    return _common(outline, [], links) | {"groups": list(groups.items()), "count": len(terms), "page_data": {}}
+
+
+def concept(key: str, outline: Outline, links: ServerLinks) -> Context:
+    """A concept's page."""
+    language = shown.language()
+    page = content.page(key, language)
+    chapters = _chapters(outline, links)
+    runs = live.question_runs(key, language)
+    data = display.data(runs[0], runs) | {
+        "concept": key, "question": page.question,
+        "traces": [links.trace(key, lane, live.trace_name(run)) for lane, run in enumerate(runs)]}
+    return _common(outline, chapters, links) | _position(page.term, chapters) | {
+        "page": page, "page_data": data, "full_stage_url": links.stage(key, page.scenario),
+        "scenarios": [Link(entry, links.stage(key, entry.key)) for entry in page.scenarios],
+        "challenge": Link(page.challenge, links.challenge(page.challenge.key)),
+        "related": [Link(term, links.concept(term.key)) for term in page.related]}
+
+
+def _common(outline: Outline, chapters: list[ChapterView], links: ServerLinks) -> Context:
+    return {"links": links, "outline": outline, "chapters": chapters, "total": sum(len(chapter.concepts) for chapter in chapters)}
+
+
+def _chapters(outline: Outline, links: ServerLinks) -> list[ChapterView]:
+    return [_chapter(number, chapter, links) for number, chapter in enumerate(outline.chapters, 1)]
+
+
+def _chapter(number: int, chapter: OutlineChapter, links: ServerLinks) -> ChapterView:
+    language, known = shown.language(), set(content.concept_keys())
+    concepts = [_concept(key, links) for key in chapter.concepts if key in known]
+    challenge = Link(content.challenge(chapter.challenge, language), links.challenge(chapter.challenge))
+    return ChapterView(number, content.chapter(chapter.key, language), concepts, challenge, chapter.assigned, chapter.due)
+
+
+def _concept(key: str, links: ServerLinks) -> Link:
+    return Link(content.term(key, shown.language()), links.concept(key))
+
+
+def _position(term: Term, chapters: list[ChapterView]) -> Context:
+    """The concept's chapter and its neighbours in the course. A concept that is optional reading has no `place`."""
+    path = [(chapter, link) for chapter in chapters for link in chapter.concepts]
+    at = next((index for index, (_chapter, link) in enumerate(path) if link.to.key == term.key), None)
+    if at is None:
+        return {"chapter": next((chapter for chapter in chapters if chapter.about.key == term.chapter), None)}
+    chapter, link = path[at]
+    return {"chapter": chapter, "place": chapter.concepts.index(link) + 1, "ends_chapter": link is chapter.concepts[-1],
+            "previous": path[at - 1][1] if at else None, "following": path[at + 1][1] if at + 1 < len(path) else None}

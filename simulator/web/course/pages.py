@@ -1,0 +1,85 @@
+"""The course's pages: the overview, the glossary and a page for each concept."""
+
+from urllib.parse import urlencode
+
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.cache import patch_cache_control
+
+from simulator.runs import service
+from simulator.runs.access import Who
+from simulator.runs.course import content, live
+from simulator.runs.course import service as course
+from simulator.web import lookup, shown
+from simulator.web.course import contexts
+from simulator.web.course.contexts import Context
+from simulator.web.course.links import ServerLinks
+from simulator.web.page import page
+from simulator.web.who import remembered
+
+LINKS = ServerLinks()
+YEAR_S = 365 * 24 * 3600
+
+
+@page("GET")
+def overview(request: HttpRequest) -> HttpResponse:
+    """The chapters, with the learner's progress."""
+    who = remembered(request)
+    return _rendered(request, who, "course/overview.html", contexts.overview(course.outline(who), LINKS))
+
+
+@page("GET")
+def glossary(request: HttpRequest) -> HttpResponse:
+    """Every concept with its definition."""
+    who = remembered(request)
+    return _rendered(request, who, "course/glossary.html", contexts.glossary(course.outline(who), LINKS))
+
+
+@page("GET")
+def concept(request: HttpRequest, key: str) -> HttpResponse:
+    """A concept's page."""
+    who = remembered(request)
+    return _rendered(request, who, "course/concept.html", contexts.concept(_known(key), course.outline(who), LINKS))
+
+
+@page("GET")
+def trace(request: HttpRequest, key: str, lane: int) -> HttpResponse:
+    """The trace of one lane of a concept's live picture."""
+    runs = live.question_runs(_known(key), "en")
+    if lane >= len(runs):
+        raise Http404
+    response = HttpResponse(live.question_trace(runs[lane]), content_type="application/octet-stream")
+    if request.GET.get("v") == live.trace_name(runs[lane]):
+        patch_cache_control(response, public=True, max_age=YEAR_S, immutable=True)
+    return response
+
+
+@page("POST")
+def start(request: HttpRequest, key: str) -> HttpResponse:
+    """Open the posted `scenario` on the stage. Without one, open the live picture's run at the time of its question."""
+    who, found = remembered(request), content.page(_known(key), shown.language())
+    if not who.may_create:
+        return redirect(f"{reverse('login')}?{urlencode({'next': LINKS.concept(key)})}")
+    chosen = request.POST.get("scenario", "")
+    row = lookup.scenario(chosen or found.scenario, who)
+    query = urlencode({"concept": key} | ({} if chosen else {"t": f"{int(str(found.question['pause_ns'])) / 1e9:.6f}"}))
+    lanes = [] if chosen else content.question_lanes(key, shown.language())
+    if len(lanes) > 1:
+        return redirect(f"{reverse('compare', args=[service.create_comparison(row.document, lanes, who, row).pk])}?{query}")
+    document = live.question_runs(key, shown.language())[0].document if lanes else row.document
+    return redirect(f"{reverse('run', args=[service.create_run(document, who, scenario=row).pk])}?{query}")
+
+
+def _known(key: str) -> str:
+    if key not in content.concept_keys():
+        raise Http404
+    return key
+
+
+def _rendered(request: HttpRequest, who: Who, template: str, context: Context) -> HttpResponse:
+    """Add the learner's progress. A visitor who may store nothing here keeps it in the browser."""
+    done, data = course.progress(who), context["page_data"]
+    assert isinstance(data, dict)
+    progress = {"answers": done.answers, "scenarios": sorted(done.scenarios), "challenges": sorted(done.challenges)}
+    return render(request, template, context | {"page_data": data | {"progress": progress if who.may_create else None}})

@@ -1,0 +1,68 @@
+// A concept's page: its live picture, its question and the learner's progress.
+
+import { html, render, signal } from "../lib/html.js";
+import { setRewordedSentences } from "../inspector/values.js";
+import { setFieldLabels } from "../marks/field_labels.js";
+import { EmbeddedFeed } from "../sharing/embedded_feed.js";
+import { withOwn } from "../stage/adapters.js";
+import { startLoop } from "../stage/animation_loop.js";
+import { onlooker } from "../stage/branching.js";
+import { Desk } from "../stage/stage_state.js";
+import { LivePicture } from "./live_picture.js";
+import { markProgress } from "./marks.js";
+import { Prediction } from "./prediction.js";
+import { openProgress, recordAnswer } from "./progress.js";
+import { Question } from "./question.js";
+import { fetchTrace } from "./trace_file.js";
+
+/** The page's entry point for `adapter`, the adapter of the system's kernel (stage/adapters.js). */
+export function starter(adapter) {
+  return { start: (root, data, own) => start(root, data, withOwn(adapter, own)) };
+}
+
+function start(root, data, kernel) {
+  const progress = openProgress(data.progress);
+  markProgress(progress);
+  showCurrentChapter();
+  setFieldLabels(kernel.fieldLabels?.());
+  setRewordedSentences(data.reworded);
+  const desk = new Desk(data, kernel);
+  desk.inspecting = signal(false);
+  const prediction = new Prediction(desk, data.question, progress.answers[data.concept]);
+  const record = (choice) => {
+    progress.answers[data.concept] ??= choice;
+    markProgress(progress);
+    return recordAnswer(data.concept, choice);
+  };
+  const pictures = [];
+  const load = () => loadTraces(prediction, data, pictures);
+  const place = root.querySelector("[data-live]");
+  place.textContent = "";
+  render(html`<${LivePicture} prediction=${prediction} acting=${onlooker(desk)} pictures=${pictures} load=${load} />`, place);
+  render(html`<${Question} prediction=${prediction} record=${record} />`, root.querySelector("[data-question]"));
+  load();
+}
+
+async function loadTraces(prediction, data, pictures) {
+  const { desk } = prediction;
+  prediction.picture.value = "loading";
+  try {
+    const traces = await Promise.all(data.traces.map(fetchTrace));
+    const file = { page_data: data, traces: traces.map((trace) => () => trace), explanations: traces.map(() => ({})), verdicts: traces.map(() => null) };
+    desk.feed = new EmbeddedFeed(file, { stored() {}, error() {} });
+    await Promise.all(desk.lanes.peek().map(({ run, store }) => desk.feed.watch(run.id, store)));
+  } catch (error) {
+    prediction.picture.value = error.message;
+    return;
+  }
+  startLoop(desk, pictures, desk.feed);
+  prediction.picture.value = "ready";
+  prediction.play(data.question.from_ns);
+}
+
+/** Scrolls the sidebar, but not the page. */
+function showCurrentChapter() {
+  const contents = document.getElementById("contents");
+  const chapter = contents.querySelector(".current");
+  if (chapter) contents.scrollTop = chapter.offsetTop + chapter.offsetHeight / 2 - contents.clientHeight / 2;
+}

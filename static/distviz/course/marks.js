@@ -1,0 +1,32 @@
+// Marks what a learner has done on the course's pages, which the server renders without progress.
+
+import { t } from "../lib/text.js";
+
+/** `progress`: see progress.js. */
+export function markProgress({ answers, scenarios, challenges }) {
+  for (const [name, done] of Object.entries({ concept: Object.keys(answers), scenario: scenarios, challenge: challenges })) {
+    for (const item of all(`[data-${name}]`)) item.classList.toggle("done", done.includes(item.dataset[name]));
+  }
+  for (const chapter of all("[data-chapter]")) markChapter(chapter);
+  const done = all(".chapter-steps [data-concept].done").length;
+  for (const total of all("[data-total]")) {
+    total.querySelector("[data-done]").textContent = t("{done} of {total} concepts", { done, total: total.dataset.total });
+    total.querySelector("progress").value = done;
+  }
+  for (const counter of all("[data-scenarios-done]")) {
+    counter.textContent = t("{done} of {total} done", { done: all("[data-scenario].done").length, total: all("[data-scenario]").length });
+    const next = document.querySelector("[data-scenario]:not(.done)");
+    for (const item of all("[data-scenario]")) item.classList.toggle("next", item === next);
+  }
+}
+
+function markChapter(chapter) {
+  const total = chapter.querySelectorAll(".chapter-steps [data-concept]").length;
+  const done = chapter.querySelectorAll(".chapter-steps [data-concept].done").length;
+  chapter.classList.toggle("complete", done === total);
+  chapter.querySelector("[data-count]").textContent = done ? t("{done} of {total}", { done, total }) : "";
+}
+
+function all(selector) {
+  return [...document.querySelectorAll(selector)];
+}

@@ -1,0 +1,26 @@
+// The course's first page: shows the learner's progress and where to continue.
+
+import { t } from "../lib/text.js";
+import { markProgress } from "./marks.js";
+import { openProgress, resetProgress } from "./progress.js";
+
+export function start(root, data) {
+  const progress = openProgress(data.progress);
+  markProgress(progress);
+  const begun = Object.keys(progress.answers).length + progress.scenarios.length > 0;
+  const open = ".chapter-steps [data-concept]:not(.done)";
+  const next = root.querySelector(`[data-chapter]:has([data-assigned]) ${open}`) ?? root.querySelector(open);
+  const button = root.querySelector("[data-continue]");
+  button.href = next?.href ?? root.querySelector(".course-project a").href;
+  if (!next) button.textContent = t("Build your own");
+  else if (begun) button.textContent = t("Continue: {title}", { title: next.firstChild.textContent });
+  const note = root.querySelector("[data-kept]");
+  note.textContent = data.progress ? t("Your progress is saved as you go.") : t("Your progress is saved in this browser only.");
+  const reset = root.querySelector("[data-reset]");
+  reset.hidden = !begun;
+  reset.addEventListener("click", async () => {
+    if (!confirm(t("Delete your answers and the list of scenarios you have watched?"))) return;
+    if (await resetProgress()) location.reload();
+    else note.textContent = t("Your progress could not be reset. Try again.");
+  });
+}

@@ -1,0 +1,49 @@
+// The predict-first question beside a live picture.
+
+import { html, useState } from "../lib/html.js";
+import { icon } from "../lib/icons.js";
+import { t } from "../lib/text.js";
+
+/** `record(choice)` stores the answer and resolves to whether it could. */
+export function Question({ prediction, record }) {
+  const { question } = prediction;
+  const [selected, setSelected] = useState(null);
+  const [unsaved, setUnsaved] = useState(false);
+  const choice = prediction.choice.value;
+  const revealed = prediction.revealed.value;
+  const submit = async (event) => {
+    event.preventDefault();
+    if (revealed) {
+      setSelected(null);
+      return prediction.reset();
+    }
+    if (choice !== null) return prediction.reveal();
+    if (selected === null) return;
+    prediction.choose(selected);
+    document.querySelector(".live").scrollIntoView({ block: "nearest", behavior: "smooth" }); // on a phone, it is above the question
+    setUnsaved(!(await record(selected)));
+  };
+  return html`<form onSubmit=${submit}>
+    <p class="predict-label">${choice === null ? t("Predict first") : t("Your prediction")}</p>
+    <fieldset disabled=${choice !== null}>
+      <legend><h2>${question.ask}</h2></legend>
+      ${!revealed && html`<p class="predict-context">${question.context}</p>`}
+      ${question.choices.map(({ key, label }) => html`<label key=${key} class=${`predict-choice ${revealed ? grade(key, choice, question.answer) : ""}`}>
+        <input type="radio" name="choice" value=${key} required checked=${key === (choice ?? selected)} onChange=${() => setSelected(key)} />
+        <span>${label}</span>${revealed && key === question.answer && icon("check")}</label>`)}
+    </fieldset>
+    <div class="predict-result" role="status">${revealed && html`<${Result} question=${question} choice=${choice} />`}
+      ${unsaved && html`<p class="field-error">${t("Your answer could not be saved.")}</p>`}</div>
+    <button class=${`button large ${choice === null ? "primary" : ""}`}>${choice === null ? html`${icon("play")} ${t("Run it and see")}`
+      : revealed ? t("Ask me again") : t("Skip to the result")}</button>
+  </form>`;
+}
+
+function grade(key, choice, answer) {
+  return key === answer ? "right" : key === choice ? "wrong" : "other";
+}
+
+function Result({ question, choice }) {
+  const right = choice === question.answer;
+  return html`<p><b class=${right ? "right" : "wrong"}>${right ? t("Correct.") : t("Not what happened.")}</b> ${question.explanation}</p>`;
+}
