@@ -10,6 +10,7 @@ from simulator.web import home, pages
 from simulator.web.accounts import organisation
 from simulator.web.accounts import pages as account_pages
 from simulator.web.challenges import pages as challenge_pages
+from simulator.web.course import class_pages
 from simulator.web.course import pages as course_pages
 from simulator.web.experiments import pages as experiment_pages
 from simulator.web.histories import pages as history_pages
@@ -57,6 +58,14 @@ urlpatterns = [
     path("challenges/<slug:key>/delete/", challenge_pages.delete, name="challenge-delete"),
     path("assignments/new/", challenge_pages.assignment_new, name="assignment-new"),
     path("assignments/<uuid:id>/", challenge_pages.assignment, name="assignment"),
+    path("classes/", class_pages.classes, name="classes"),
+    path("classes/new/", class_pages.edit, name="class-new"),
+    path("classes/<uuid:id>/", class_pages.course_class, name="class"),
+    path("classes/<uuid:id>/edit/", class_pages.edit, name="class-edit"),
+    path("classes/<uuid:id>/join/", class_pages.join, name="class-join"),
+    path("classes/<uuid:id>/leave/", class_pages.leave, name="class-leave"),
+    path("classes/<uuid:id>/remove/", class_pages.remove, name="class-remove"),
+    path("classes/<uuid:id>/delete/", class_pages.delete, name="class-delete"),
     path("recordings/", pages.recordings, name="recordings"),
     path("recordings/<slug:key>/", pages.recording, name="recording"),
     path("systems/<slug:key>/", pages.system, name="system"),

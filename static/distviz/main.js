@@ -11,11 +11,13 @@ const ADAPTERS = {
   traffic: async () => (await import("./systems/load_balancer/adapter_traffic.js")).traffic,
 };
 const PAGES = {
+  admin_course: () => import("./authoring/course_editor.js"),
   admin_home: () => import("./authoring/home_choice.js"),
   admin_scenario: () => import("./authoring/scenario.js"),
   admin_versions: () => import("./authoring/versions.js"),
   assignment: () => import("./challenge/assignment.js"),
   choose: () => import("./home/choose.js"),
+  class_form: () => import("./authoring/class_form.js"),
   compare_new: () => import("./setup/new_comparison.js"),
   concept: async ({ system }) => (await import("./course/concept.js")).starter(await byKernel(system, ADAPTERS)()),
   course: () => import("./course/overview.js"),

@@ -21,12 +21,15 @@ SYSTEMS = sorted(folder.name for folder in (OWN / "systems").iterdir() if folder
 CARDS = {"gallery", "lib", "vendor"}
 FORM = {"controls", "lib", "setup", "stage", "trace", "vendor"}
 STAGE = {
-    "challenge", "controls", "inspector", "layouts", "lesson", "lib", "marks", "results", "sharing", "stage", "story", "trace", "vendor"}
+    "challenge", "controls", "course", "inspector", "layouts", "lesson", "lib", "marks", "results", "sharing", "stage", "story", "trace",
+    "vendor"}
 STAGE_BUDGET = 170, 700
 """The modules and kB of a stage, including the folder of its system."""
 ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (190, 850), (235, 1040)
 """An architecture also loads a layout library and lays out cards, and its workbench adds the editor."""
 SHOWN = {
+    "authoring/class_form.js": (6, 20, {"authoring", "lib"}),
+    "authoring/course_editor.js": (7, 20, {"authoring", "lib"}),
     "authoring/home_choice.js": (16, 80, {"authoring", "controls", "lib", "setup", "vendor"}),
     "authoring/scenario.js": (50, 200, FORM | {"authoring", "gallery", "recordings"}),
     "authoring/versions.js": (30, 130, {"authoring", "controls", "lib", "setup", "stage", "trace", "vendor"}),

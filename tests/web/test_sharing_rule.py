@@ -102,7 +102,8 @@ def test_no_route_leaks_names_or_endpoints(owner, things, client_of):
     things.append(service.branch(Run.objects.get(pk=things[1].pk), 10**9, crash, owner.who))
     for run in Run.objects.filter(state="queued"):
         worker.execute(run.pk, "here")
-    objects = {name: [] for name in ("challenges", "assignments", *COLLECTIONS.values())} | {"recordings": [Recording.objects.get().key]}
+    objects = {name: [] for name in ("challenges", "assignments", "classes", *COLLECTIONS.values())}
+    objects["recordings"] = [Recording.objects.get().key]
     for thing in things:
         if isinstance(thing, Experiment):
             finish(thing.pk)

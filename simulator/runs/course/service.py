@@ -1,9 +1,22 @@
 """The course's interface for pages, REST and the admin."""
 
+from simulator.runs.course.class_progress import ClassProgress, Tally, class_progress, is_past_due, tally, total
+from simulator.runs.course.classes import delete_class, join_class, leave_class, memberships, remove_learner, require_teacher, save_class
+from simulator.runs.course.courses import ChapterEntry, builtin_chapters, save_course, validate_chapters
 from simulator.runs.course.learners import Progress, is_right, progress, record_answer, record_story, reset_progress
-from simulator.runs.course.outlines import Outline, OutlineChapter, builtin_outline, outline
+from simulator.runs.course.outlines import (
+    Outline,
+    OutlineChapter,
+    available_concepts,
+    builtin_outline,
+    class_outline,
+    course_outline,
+    outline,
+)
 
 __all__ = [
-    "Outline", "OutlineChapter", "Progress", "builtin_outline", "is_right", "outline", "progress", "record_answer", "record_story",
-    "reset_progress",
+    "ChapterEntry", "ClassProgress", "Outline", "OutlineChapter", "Progress", "Tally", "available_concepts", "builtin_chapters",
+    "builtin_outline", "class_outline", "class_progress", "course_outline", "delete_class", "is_past_due", "is_right", "join_class",
+    "leave_class", "memberships", "outline", "progress", "record_answer", "record_story", "remove_learner", "require_teacher",
+    "reset_progress", "save_class", "save_course", "tally", "total", "validate_chapters",
 ]

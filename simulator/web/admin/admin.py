@@ -17,7 +17,7 @@ from django.utils.translation import gettext_lazy as __
 from simulator.runs import Mistake, service
 from simulator.runs.gallery import search, versions
 from simulator.runs.models import Comparison, Experiment, Hunt, Recording, Run, Scenario
-from simulator.web.admin import accounts, challenges, editor, home_page, story, version_history, work_actions  # noqa: F401  accounts register themselves
+from simulator.web.admin import accounts, challenges, courses, editor, home_page, story, version_history, work_actions  # noqa: F401  accounts register themselves
 from simulator.web.admin.admin_import import documents
 from simulator.web.admin.lists import ByMaker, BySystem, maker, system_of, titled
 from simulator.web.slo_text import format_slo

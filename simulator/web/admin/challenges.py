@@ -18,7 +18,7 @@ class Listed(admin.ModelAdmin):
 
     address = ""
     show_facets = admin.ShowFacets.NEVER
-    list_select_related = ("owner",)
+    list_select_related: tuple[str, ...] = ("owner",)
 
     def get_fields(self, request: HttpRequest, obj: Challenge | Assignment | None = None) -> Sequence[str]:
         """The same fields as the list."""

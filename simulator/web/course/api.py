@@ -1,6 +1,11 @@
-"""REST endpoints for a learner's progress."""
+"""REST endpoints for a learner's progress, and for a class's progress as CSV."""
 
+import csv
+from uuid import UUID
+
+from django.http import HttpResponse
 from django.utils.translation import gettext_noop as N_
+from drf_spectacular.types import OpenApiTypes
 from rest_framework import serializers as s
 from rest_framework.request import Request
 from rest_framework.response import Response
@@ -8,6 +13,9 @@ from rest_framework.response import Response
 from simulator.runs.course import service
 from simulator.web.api.base import Api, checked
 from simulator.web.api.schema import operation
+from simulator.web.course.class_pages import find_class
+from simulator.web.course.class_table import csv_rows
+from simulator.web.spreadsheet import cell
 
 
 class NewCourseAnswer(s.Serializer):
@@ -70,3 +78,15 @@ class Stories(Api):
         body = checked(FinishedScenario, request)
         service.record_story(self.who, body["scenario"])
         return Response(body)
+
+
+class ClassCSV(Api):
+    """The progress of a class as CSV."""
+
+    @operation(N_("The progress of a class, with one row per learner. Teacher only."), OpenApiTypes.STR, media="text/csv")
+    def get(self, request: Request, id: UUID) -> HttpResponse:
+        progress = service.class_progress(find_class(id, self.who), self.who)
+        response = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={  # without the BOM, Excel misreads UTF-8
+            "Content-Disposition": f'attachment; filename="distviz-class-{id}.csv"', "Cache-Control": "no-store"})
+        csv.writer(response).writerows(map(cell, row) for row in csv_rows(progress))
+        return response

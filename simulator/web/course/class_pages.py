@@ -1,0 +1,148 @@
+"""Pages for classes. Each template in templates/classes/ gets the common context (web/pages.py) and the following.
+
+list.html   GET /classes/                       `taught`: the user's classes with `learners`; `joined`: their memberships, current first
+form.html   GET, POST /classes/new/ and /classes/<uuid>/edit/, with ?course=<id>, or empty for the site's course
+    form, existing, course, courses
+class.html  GET /classes/<uuid>/                the invitation and a learner's own progress; for the teacher also the table
+    course_class, teacher (a name or ""), membership, current (whether the user follows this class's course), chapters, table | null
+    POST to join/ (name), leave/, remove/ (learner) and delete/
+"""
+
+from uuid import UUID
+
+from django.contrib import messages
+from django.contrib.auth.views import redirect_to_login
+from django.db.models import Count
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+
+from simulator.runs import Mistake, access
+from simulator.runs.access import Who
+from simulator.runs.course import service, titles
+from simulator.runs.models import Course, CourseClass
+from simulator.web import lookup
+from simulator.web.course import class_table
+from simulator.web.course.class_forms import ClassForm, JoinForm, RemovalForm
+from simulator.web.page import page
+from simulator.web.pages import data_of
+from simulator.web.sharing.reach import on_loopback
+from simulator.web.who import remembered
+
+LONGEST_ID = 18
+
+
+def find_class(key: UUID, who: Who) -> CourseClass:
+    """The class with this id. Raises Http404 if there is none."""
+    found: CourseClass = lookup.found(CourseClass.objects.select_related("owner", "course"), who, pk=key)
+    return found
+
+
+@page("GET")
+def classes(request: HttpRequest) -> HttpResponse:
+    """The classes that the user teaches or has joined."""
+    who = remembered(request)
+    taught = access.mine(who, CourseClass.objects.select_related("course")).annotate(learners=Count("memberships")).order_by("-created")
+    joined = list(dict.fromkeys(membership.course_class for membership in service.memberships(who)))
+    return render(request, "classes/list.html", {"taught": taught, "joined": joined, "page_data": data_of(request)})
+
+
+@page("GET", "POST")
+def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
+    """Create a class, or change its title, course and assigned chapters."""
+    who = remembered(request)
+    if not who.may_create:
+        return redirect_to_login(request.get_full_path())
+    existing = find_class(id, who) if id else None
+    if existing:
+        service.require_teacher(existing, who)
+    course = _chosen_course(request, existing)
+    form = ClassForm(request.POST if request.method == "POST" else None, service.course_outline(course),
+                     existing.title if existing else "", existing.assigned if existing else {})
+    if form.is_valid():
+        try:
+            return redirect("class", id=service.save_class(who, form.cleaned_data["title"], course, form.assigned(), existing).pk)
+        except Mistake as error:
+            form.add_error(None, error.say(_))
+    return render(request, "classes/form.html", {
+        "form": form, "existing": existing, "course": course, "courses": Course.objects.defer("chapters"), "page_data": data_of(request),
+    }, status=400 if form.errors else 200)
+
+
+@never_cache
+@page("GET")
+def course_class(request: HttpRequest, id: UUID) -> HttpResponse:
+    """One class."""
+    who = remembered(request)
+    row = find_class(id, who)
+    joined = list(service.memberships(who))
+    membership = next((found for found in joined if found.course_class_id == row.pk), None)
+    teaches = who.may_create and who.made(row)
+    return render(request, "classes/class.html", {
+        "course_class": row, "teacher": (row.owner.get_full_name() or row.owner.get_username()) if row.owner else "",
+        "membership": membership, "current": bool(joined) and membership is joined[0], "chapters": _assigned_chapters(row, who),
+        "table": class_table.table(service.class_progress(row, who)) if teaches else None,
+        "address": request.build_absolute_uri(request.path), "loopback": on_loopback(request), "page_data": data_of(request),
+    })
+
+
+@page("POST")
+def join(request: HttpRequest, id: UUID) -> HttpResponse:
+    """Join a class, and open the course."""
+    who, form = remembered(request), JoinForm(request.POST)
+    row = find_class(id, who)
+    try:
+        service.join_class(row, who, form.cleaned_data["name"] if form.is_valid() else "")
+    except Mistake as error:
+        messages.error(request, error.say(_))
+        return redirect("class", id=id)
+    messages.success(request, _("You have joined “{title}”. Its teacher can see your progress.").format(title=row.title))
+    return redirect("learn")
+
+
+@page("POST")
+def leave(request: HttpRequest, id: UUID) -> HttpResponse:
+    """Leave a class."""
+    who = remembered(request)
+    service.leave_class(find_class(id, who), who)
+    messages.success(request, _("You have left the class. Its teacher can no longer see your progress."))
+    return redirect("class", id=id)
+
+
+@page("POST")
+def remove(request: HttpRequest, id: UUID) -> HttpResponse:
+    """Remove a learner from a class."""
+    who, form = remembered(request), RemovalForm(request.POST)
+    if not form.is_valid():
+        raise Mistake("learner", _("Select a learner."))
+    service.remove_learner(find_class(id, who), who, form.cleaned_data["learner"])
+    messages.success(request, _("The learner has been removed from the class."))
+    return redirect("class", id=id)
+
+
+@page("POST")
+def delete(request: HttpRequest, id: UUID) -> HttpResponse:
+    """Delete a class."""
+    who = remembered(request)
+    service.delete_class(find_class(id, who), who)
+    messages.success(request, _("The class has been deleted."))
+    return redirect("classes")
+
+
+def _chosen_course(request: HttpRequest, existing: CourseClass | None) -> Course | None:
+    if "course" not in request.GET:
+        return existing.course if existing else None
+    key = request.GET["course"]
+    if key and not (key.isdecimal() and len(key) <= LONGEST_ID):
+        raise Http404("no such Course")
+    return get_object_or_404(Course, pk=int(key)) if key else None
+
+
+def _assigned_chapters(row: CourseClass, who: Who) -> list[dict[str, object]]:
+    """The assigned chapters with the progress of `who`. `start` is the first concept that they have not answered."""
+    own = service.progress(who)
+    return [{"title": titles.chapter_title(chapter.key), "due": chapter.due,
+             "start": next((key for key in chapter.concepts if key not in own.answers), chapter.concepts[0]),
+             "cell": class_table.cell(service.tally(chapter, own.answers, own.challenges), service.is_past_due(chapter))}
+            for chapter in service.class_outline(row).chapters if chapter.assigned]
