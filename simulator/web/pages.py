@@ -37,7 +37,8 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
                  "system": SYSTEM, "system_module": its own module in the browser (see system_modules.py) | null,
                  "t_ns": int | null, "scenario": CARD | null, "beats": [BEAT, ...], "first": [SEGMENT | null, ...] (by lane),
                  "trial": what a comparison begins with, see runs/comparison_lanes.py | null,
-                 "challenge": what the run was begun for, see challenges/presentation.py | null}
+                 "challenge": what the run was begun for, see challenges/presentation.py | null,
+                 and for a built-in scenario "story_of", "next" and "concept": see course/next_step.py}
 
 compare_new.html    GET /compare/new/?scenario=<key> or ?recording=<key> (then page_data.document is given)   the script posts to /api/comparisons/
     scenario    CARD | null
@@ -120,6 +121,7 @@ from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json
 from simulator.web.context import describe
+from simulator.web.course import next_step
 from simulator.web.experiments import presentation as experiment_presentation
 from simulator.web.page import page, start_ns
 from simulator.web.runs.comparison_lanes import LANES_AT_MOST, proposed, trial
@@ -168,7 +170,7 @@ def _started(request: HttpRequest, row: Scenario, who):
         messages.error(request, slip.say(_))
         return redirect("scenario", key=row.key)
     if IN_PLACE not in request.headers:
-        return redirect("run", id=run.pk)
+        return redirect(reverse("run", args=[run.pk]) + next_step.concept_query(request, row))
     answer = _stage(request, who, [run], None)
     answer["Content-Location"] = reverse("run", args=[run.pk])
     return answer
@@ -245,7 +247,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         "page_data": data_of(
             request, runs=lanes, comparison=together, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"], editable), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
-            challenge=challenge, reworded=reworded_sentences(lanes[0]["system"]),
+            challenge=challenge, reworded=reworded_sentences(lanes[0]["system"]), **next_step.stage_data(request, scenario, who),
             scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else shown.told_by(rows[0], who), beats=[] if comparison or lanes[0]["outdated"] else service.redact(shown.story(rows[0]), rows[0], who)),
     })
 

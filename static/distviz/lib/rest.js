@@ -12,7 +12,7 @@ export class Refusal extends Error {
 }
 
 /** The token that every page carries in its language form. */
-function csrf() {
+export function csrf() {
   return document.querySelector("input[name=csrfmiddlewaretoken]")?.value ?? "";
 }
 

@@ -50,7 +50,8 @@ export function start(root, data, kernel) {
   setRewordedSentences(data.reworded);
   const desk = new Desk(kernel.prepare?.(data) ?? data, kernel);
   desk.inspecting = signal(matchMedia(WIDE).matches);
-  desk.story = new Story(desk, data.beats ?? []);
+  desk.moreControls = signal(false); // on a small screen: see style/stage_small.css
+  desk.story = new Story(desk, data.beats ?? [], data);
   const asked = data.asked ?? new URLSearchParams(location.search);
   const heard = {
     run: (run) => {
@@ -113,6 +114,7 @@ function keepAddress(desk) {
     timer ??= setTimeout(() => {
       timer = null;
       const address = desk.address();
+      if (desk.story.concept?.key) address.searchParams.set("concept", desk.story.concept.key);
       if (address.pathname === location.pathname) history.replaceState({}, "", address); // else one has just gone back
     }, ADDRESS_MS);
   });
@@ -144,7 +146,8 @@ function Stage({ desk, acting, pictures }) {
       if (desk.selection.value && own && !matchMedia(WIDE).matches) timer = setTimeout(() => (inspecting.value = true), SHEET_MS);
     });
   }, []);
-  return html`<div class=${`stage ${desk.readOnly ? "only-shows" : ""}`} data-lanes=${lanes.length} data-blank=${desk.blank ? "" : null}>
+  return html`<div class=${`stage ${desk.readOnly ? "only-shows" : ""}`} data-lanes=${lanes.length} data-blank=${desk.blank ? "" : null}
+    data-more=${desk.moreControls.value ? "" : null}>
     <header class="stage-head">
       <${panels.Trail} desk=${desk} acting=${acting} />
       <${Tabs} desk=${desk} />
@@ -195,6 +198,8 @@ function Tools({ desk, acting, inspecting }) {
     ${tool("search", t("Find a command"), "Ctrl+K", () => (desk.dialog.value = "palette"))}
     ${tool("help", t("Help"), "?", () => (desk.dialog.value = "help"))}
     ${tool("panel", t("Inspector"), "", () => (inspecting.value = !inspecting.value), inspecting.value ? "true" : "false")}
+    <button type="button" class="button quiet icon stage-more" aria-label=${t("More controls")} title=${t("More controls")} aria-pressed=${String(desk.moreControls.value)}
+      onClick=${() => (desk.moreControls.value = !desk.moreControls.value)}>${icon("more")}</button>
   </div>`;
 }
 

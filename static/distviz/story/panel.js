@@ -4,6 +4,7 @@ import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Original } from "../sharing/reader_tools.js";
 import { possible, perform } from "./call_to_action.js";
+import { NextStep } from "./next_step.js";
 
 export function StoryPanel({ desk, acting }) {
   const { story } = desk;
@@ -18,6 +19,7 @@ export function StoryPanel({ desk, acting }) {
       ${index === current && html`<p>${beat.text}</p>`}</li>`)}</ol>
     ${diverged && html`<p class="story-own">${t("From here on, this branch no longer follows the story.")}</p>`}
     <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} current=${current} diverged=${diverged} />
+    <${NextStep} story=${story} />
   </section>`;
 }
 

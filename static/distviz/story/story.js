@@ -1,5 +1,6 @@
 // The story of a run: its beats, the current beat at the cursor, and playback up to the next one.
 
+import { finishScenario, openProgress } from "../course/progress.js";
 import { computed, effect, signal } from "../lib/html.js";
 
 /** A beat in a run with this journal. If its action has been applied (`taken`), the beat moves to the action's time. */
@@ -11,10 +12,13 @@ function entry(beat, number, journal) {
 }
 
 export class Story {
-  /** `beats`: [{at_ns, title, text, turn: {label, action | compare | view} | null}], sorted by time (scenarios/content.py). */
-  constructor(desk, beats) {
+  /** `beats`: [{at_ns, title, text, turn: {label, action | compare | view} | null}], sorted by time (scenarios/content.py).
+   *  The last argument is the course's part of the page data (simulator/web/course/next_step.py). */
+  constructor(desk, beats, { story_of = null, next = null, concept = null } = {}) {
     this.desk = desk;
     this.beats = beats;
+    this.following = next;
+    this.concept = concept;
     /** The index of the beat at which playback stops, or null. */
     this.until = signal(null);
     /** The beats that still apply, each with its `number`. A user's action ends the story, unless the last beat asked for it. */
@@ -26,6 +30,15 @@ export class Story {
     /** The index of the current beat; -1 before the first one. */
     this.current = computed(() => this.applicable.value.findLastIndex(({ at_ns }) => at_ns <= desk.readout.value));
     effect(() => this.#stop(desk.cursor.value, desk.playing.value));
+    /** Whether the last beat has been reached. It stays true after rewinding or branching. */
+    this.finished = signal(false);
+    effect(() => {
+      if (this.finished.peek() || this.applicable.value[this.current.value]?.number !== this.beats.length) return;
+      this.finished.value = true;
+      if (!story_of) return;
+      if (!desk.who?.may_create) openProgress(null); // no server stores this reader's progress, so the browser does
+      finishScenario(story_of);
+    });
   }
 
   /** Plays up to the next beat and stops. Seeks there at once if called again on the way, or with reduced motion. */

@@ -1,0 +1,60 @@
+"""Decides what a finished story offers next. It needs no database, so a static export can use it too."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Literal
+
+from simulator.runs.course.outlines import Outline, OutlineChapter
+from simulator.scenarios.course import library
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """A scenario, a concept page or a challenge. `concept` is set for a scenario that continues that concept's list."""
+
+    kind: Literal["scenario", "concept", "challenge"]
+    key: str
+    concept: str = ""
+
+
+def scenarios_of(concept: str) -> tuple[str, ...]:
+    """The scenarios on a concept's page, in order. Empty if there is no such page."""
+    return library.page(concept).scenarios if concept in library.chapter_keys() else ()
+
+
+def next_step(scenario: str, course: Outline, same_system: Sequence[str], concept: str = "") -> Step:
+    """The step after a built-in scenario: on the page of `concept`, else in the course, else in its system.
+
+    `same_system` has the built-in scenarios of its system in order, including itself. The last of them leads to the first.
+    """
+    if scenario in scenarios_of(concept):
+        return _in_concept(scenario, concept, course)
+    steps, current = _course_steps(course), Step("scenario", scenario)
+    if current in steps:
+        return steps[steps.index(current) + 1]
+    if len(same_system) > 1:
+        return Step("scenario", same_system[(same_system.index(scenario) + 1) % len(same_system)])
+    return steps[0]
+
+
+def _course_steps(course: Outline) -> list[Step]:
+    """Each chapter's scenarios, then its challenge. A scenario appears only at its first mention, so that the path has no loop."""
+    steps: list[Step] = []
+    for chapter in course.chapters:
+        mentioned = dict.fromkeys(Step("scenario", key) for concept in chapter.concepts for key in scenarios_of(concept))
+        steps += [*(step for step in mentioned if step not in steps), Step("challenge", chapter.challenge)]
+    return steps
+
+
+def _in_concept(scenario: str, concept: str, course: Outline) -> Step:
+    listed = list(dict.fromkeys(scenarios_of(concept)))
+    if scenario != listed[-1]:
+        return Step("scenario", listed[listed.index(scenario) + 1], concept)
+    chapter = next((chapter for chapter in course.chapters if concept in chapter.concepts), None)
+    return _after_concept(concept, chapter) if chapter else Step("challenge", library.page(concept).challenge)
+
+
+def _after_concept(concept: str, chapter: OutlineChapter) -> Step:
+    """The next concept's page, not its first scenario, whose story would give away the answer to the page's question."""
+    later = [key for key in chapter.concepts[chapter.concepts.index(concept) + 1:] if scenarios_of(key)]
+    return Step("concept", later[0]) if later else Step("challenge", chapter.challenge)

@@ -1,0 +1,53 @@
+"""The course's part of a stage's page data, for a run of a built-in scenario.
+
+    story_of    the scenario's key, which the stage records when the story is finished
+    next        {"title", "url", "kind": "scenario" | "concept" | "challenge", "post": whether the URL takes a POST, which starts a run}
+    concept     {"key", "title", "url"} of the concept page named by ?concept=, if it lists the scenario | null
+"""
+
+from urllib.parse import urlencode
+
+from django.http import HttpRequest
+from django.urls import reverse
+
+from simulator.runs.access import Who
+from simulator.runs.course import service, titles
+from simulator.runs.course.sequence import Step, next_step, scenarios_of
+from simulator.runs.models import Challenge, Scenario
+
+
+def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dict[str, object]:
+    """The fields above. Empty for anything but a built-in scenario."""
+    if scenario is None or not scenario.builtin:
+        return {}
+    concept = _concept(request, scenario)
+    step = next_step(scenario.key, service.outline(who), _same_system(scenario), concept)
+    return {"story_of": scenario.key, "next": {"kind": step.kind, "post": step.kind == "scenario", **_link(step)},
+            "concept": {"key": concept, **_link(Step("concept", concept))} if concept else None}
+
+
+def concept_query(request: HttpRequest, scenario: Scenario) -> str:
+    """The query string that passes the request's concept on to the stage of `scenario`, or ""."""
+    return _query(_concept(request, scenario))
+
+
+def _concept(request: HttpRequest, scenario: Scenario) -> str:
+    concept: str = request.GET.get("concept") or request.POST.get("concept", "")
+    return concept if scenario.key in scenarios_of(concept) else ""
+
+
+def _query(concept: str) -> str:
+    return f"?{urlencode({'concept': concept})}" if concept else ""
+
+
+def _same_system(scenario: Scenario) -> list[str]:
+    rows = Scenario.objects.filter(builtin=True, document__system=scenario.document["system"]).values_list("document__order", "key")
+    return [key for _order, key in sorted((order or 0, key) for order, key in rows)]
+
+
+def _link(step: Step) -> dict[str, str]:
+    if step.kind == "concept":
+        return {"title": titles.concept_title(step.key), "url": reverse("learn-concept", args=[step.key])}
+    if step.kind == "challenge":
+        return {"title": titles.stored_title(Challenge, step.key), "url": reverse("challenge", args=[step.key])}
+    return {"title": titles.stored_title(Scenario, step.key), "url": reverse("scenario", args=[step.key]) + _query(step.concept)}
