@@ -14,6 +14,7 @@ COMMANDS = {
     "hunt": "search seeds for an invariant violation under fault injection",
     "judge": "check a client history against consistency models and isolation levels",
     "keep-alive": "compare serverless keep-alive policies on an invocation log",
+    "export-site": "write the course and the built-in scenarios as a static website",
     "new-system": "generate a runnable skeleton of a custom protocol",
     "new-strategy": "generate a skeleton of a custom load-balancing strategy",
     "prepare": "create or migrate the database of a deployment",

@@ -33,6 +33,7 @@ const PAGES = {
   recordings: () => import("./recordings/recordings.js"),
   runs: () => import("./results/run_list.js"),
   scenario: () => import("./setup/scenario.js"),
+  site_stage: async ({ system }) => (await import("./course/site_stage.js")).starter(await byKernel(system, STAGES)()),
   stage: ({ system }) => byKernel(system, STAGES)(),
   system: () => import("./gallery/gallery.js"),
 };

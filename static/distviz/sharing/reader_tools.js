@@ -18,13 +18,17 @@ export function ReaderTools({ desk }) {
 export function Original({ desk, look, words }) {
   const address = desk.reader.original;
   if (!address) return null;
+  if (desk.reader.serverless) {
+    const hint = t("Changing this run needs a server. See how to get one.");
+    return html`<a class=${`button ${look}`} href=${address} title=${hint}><span>${t("Try it: needs a server")}</span> ${icon("away")}</a>`;
+  }
   const updateHref = ({ currentTarget: link }) => {
     const url = new URL(address, location.href);
     url.searchParams.set("t", urlSeconds(desk.cursor.peek()));
     link.href = url;
   };
   return html`<a class=${`button ${look}`} href=${address} target="_blank" rel="noopener" title=${t("Open this run in distviz to modify it")}
-    onPointerDown=${updateHref} onClick=${updateHref}>${words} ${icon("away")}</a>`;
+    onPointerDown=${updateHref} onClick=${updateHref}><span>${words}</span> ${icon("away")}</a>`;
 }
 
 function Languages({ all, current }) {

@@ -1,0 +1,121 @@
+"""Writes the built-in course and scenarios as a static site. It needs no database or service.
+
+    index.html              redirects to the reader's language
+    <language>/*.html       the pages; see SiteLinks
+    traces/*.bin            the recorded runs, shared by the languages
+    static/                 scripts and stylesheets
+"""
+
+import json
+import shutil
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from django.conf import settings
+from django.contrib.staticfiles import finders
+from django.template.loader import render_to_string
+from django.test.utils import override_settings
+from django.utils import translation
+from django.views.i18n import JavaScriptCatalog
+
+from simulator.runs.course import content, live
+from simulator.runs.course.service import builtin_outline
+from simulator.web.course import contexts, site_stage
+from simulator.web.course.contexts import Context
+from simulator.web.course.links import SiteLinks
+
+LINKS = SiteLinks()
+MARKER = "distviz-site.json"
+"""Marks a folder as an export, which a later export may replace."""
+
+PLAIN_NAMES = {"staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}}
+
+
+class OccupiedError(Exception):
+    """The target exists, and is neither an empty folder nor an earlier export."""
+
+
+@dataclass(frozen=True, slots=True)
+class Site:
+    """An export into `folder`. `server` and `source` are optional URLs of a distviz server and of its source code."""
+
+    folder: Path
+    server: str = ""
+    source: str = ""
+
+    def write(self, concepts: Sequence[str], scenarios: Sequence[str], report: Callable[[int, int], None]) -> None:
+        """Write the site with these concept pages and scenarios. `report(done, total)` is called after each of them."""
+        self._clear()
+        self._copy_static()
+        with override_settings(STORAGES=settings.STORAGES | PLAIN_NAMES):
+            for _language in _languages():
+                self._write_fixed_pages()
+            work = [*((self._write_concept, key) for key in concepts), *((self._write_scenario, key) for key in scenarios)]
+            for done, (write, key) in enumerate(work, 1):
+                write(key)
+                report(done, len(work))
+        self._write("index.html", render_to_string("course/site_index.html").encode())
+
+    def _clear(self) -> None:
+        """Remove what an earlier export wrote. Other files beside it, such as a host's settings, stay."""
+        if self.folder.exists() and not (self.folder / MARKER).is_file():
+            visible = [path for path in self.folder.iterdir() if not path.name.startswith(".")] if self.folder.is_dir() else [self.folder]
+            if visible:
+                raise OccupiedError(self.folder)
+        for name in ("static", "traces", *dict(settings.LANGUAGES)):
+            if (self.folder / name).exists():
+                shutil.rmtree(self.folder / name)
+        self._write(MARKER, json.dumps({"format": "distviz-site/1"}).encode())
+
+    def _copy_static(self) -> None:
+        for finder in finders.get_finders():
+            for name, storage in finder.list([]):
+                name_in_url = Path(getattr(storage, "prefix", None) or "", name).as_posix()
+                if name_in_url.startswith(("distviz/", "vendor/")):
+                    self._write(f"static/{name_in_url}", Path(storage.path(name)).read_bytes())
+
+    def _write_fixed_pages(self) -> None:
+        outline = builtin_outline()
+        self._write_page(LINKS.overview(), "overview", "learn", contexts.overview(outline, LINKS))
+        self._write_page(LINKS.glossary(), "glossary", "learn", contexts.glossary(outline, LINKS))
+        self._write_page("scenarios.html", "site_scenarios", "scenarios", site_stage.scenario_list(LINKS))
+        self._write_page("server.html", "site_server", "server", {"server": self.server, "source": self.source})
+        self._write(f"{translation.get_language()}/texts.js", JavaScriptCatalog(packages=["simulator.web"]).get(None).content)
+
+    def _write_concept(self, key: str) -> None:
+        for run in live.question_runs(key, "en"):
+            name = f"traces/{live.trace_name(run)}.bin"
+            if not (self.folder / name).exists():
+                self._write(name, live.question_trace(run))
+        for _language in _languages():
+            self._write_page(LINKS.concept(key), "concept", "learn", contexts.concept(key, builtin_outline(), LINKS))
+
+    def _write_scenario(self, key: str) -> None:
+        recorded = live.recorded(key)
+        name = f"traces/{key}-{live.trace_name(recorded.run)}.bin"
+        self._write(name, recorded.trace)
+        for _language in _languages():
+            self._write_page(LINKS.stage("", key), "site_stage", "scenarios", site_stage.stage(key, recorded, f"../{name}", LINKS))
+
+    def _write_page(self, file: str, template: str, section: str, context: Context) -> None:
+        language = translation.get_language()
+        page = render_to_string(f"course/{template}.html", context | {"links": LINKS, "file": file, "section": section})
+        self._write(f"{language}/{file}", page.replace(f'"{settings.STATIC_URL}', '"../static/').encode())
+
+    def _write(self, name: str, data: bytes) -> None:
+        path = self.folder / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(data)
+
+
+def write_all(site: Site, report: Callable[[int, int], None]) -> None:
+    """Write every concept page and built-in scenario."""
+    site.write(content.concept_keys(), [key for keys in content.scenario_keys().values() for key in keys], report)
+
+
+def _languages() -> Iterator[str]:
+    """Activates each language in turn."""
+    for language, _name in settings.LANGUAGES:
+        with translation.override(language):
+            yield language

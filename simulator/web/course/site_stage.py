@@ -1,0 +1,49 @@
+"""The template contexts of the static site's scenarios, in the active language."""
+
+from simulator.runs import service
+from simulator.runs.course import content
+from simulator.runs.course.live import Recorded
+from simulator.runs.course.sequence import Step, next_step, scenarios_of
+from simulator.runs.course.service import builtin_outline
+from simulator.web import shown
+from simulator.web.course.contexts import Context, Link
+from simulator.web.course.links import SiteLinks
+from simulator.web.histories.api import told as told_verdicts
+from simulator.web.sharing import display
+
+
+def scenario_list(links: SiteLinks) -> Context:
+    """All built-in scenarios by system."""
+    titles = {system["key"]: system["title"] for system in shown.systems()}
+    return {"groups": [(titles[system], [Link(content.scenario(key, shown.language()), links.stage("", key)) for key in keys])
+                       for system, keys in content.scenario_keys().items()]}
+
+
+def stage(key: str, recorded: Recorded, trace_url: str, links: SiteLinks) -> Context:
+    """The stage of a scenario; see static/distviz/course/site_stage.js.
+
+    `offers` has what next_step.py adds on a server, for each concept page that can lead here, and under "" for none.
+    """
+    run = recorded.run
+    concepts = ["", *(concept for concept in content.concept_keys() if key in scenarios_of(concept))]
+    return {"title": display.title_of(run), "page_data": display.data(run, [run]) | {
+        "trace": trace_url, "original": "server.html", "serverless": True, "story_of": key,
+        "explanations": {why["event"]: service.in_words(why) for why in recorded.explanations},
+        "verdicts": recorded.verdicts and told_verdicts(recorded.verdicts),
+        "offers": {concept: _offer(key, run.document["system"], concept, links) for concept in concepts}}}
+
+
+def _offer(scenario: str, system: str, concept: str, links: SiteLinks) -> Context:
+    step = next_step(scenario, builtin_outline(), content.scenario_keys()[system], concept)
+    back = {"key": concept, **_link(Step("concept", concept), links)} if concept else None
+    return {"next": {"kind": step.kind, "post": False, **_link(step, links)}, "concept": back}
+
+
+def _link(step: Step, links: SiteLinks) -> dict[str, str]:
+    language = shown.language()
+    if step.kind == "concept":
+        return {"title": content.term(step.key, language).title, "url": links.concept(step.key)}
+    if step.kind == "challenge":
+        return {"title": content.challenge(step.key, language).title, "url": links.challenge(step.key)}
+    query = f"?concept={step.concept}" if step.concept else ""
+    return {"title": content.scenario(step.key, language).title, "url": links.stage(step.concept, step.key) + query}

@@ -1,0 +1,48 @@
+"""Writes the course and the built-in scenarios as a static site. Needs no service or database."""
+
+from argparse import ArgumentParser, ArgumentTypeError
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from django.core.management.base import BaseCommand, CommandError
+
+
+class Command(BaseCommand):
+    """Prints its progress, then the size of the site."""
+
+    help = ("Write the course and the built-in scenarios as a static website that plays from any file host. "
+            "This simulates every scenario, which takes a few minutes.")
+    requires_system_checks: tuple[str, ...] = ()
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """See --help."""
+        parser.add_argument("folder", metavar="DIR", help="a new or empty folder, or an earlier export to replace")
+        parser.add_argument("--server", type=_url, metavar="URL", help="a distviz server to link to for challenges and changes")
+        parser.add_argument("--source", type=_url, metavar="URL", help="where readers can download distviz")
+
+    def handle(self, *args: object, folder: str, server: str | None = None, source: str | None = None, **options: object) -> None:
+        """Write the site. Raises CommandError if the folder cannot be used."""
+        from simulator.web.course import site  # not for --help: this loads every system
+
+        target = Path(folder).expanduser()
+        try:
+            site.write_all(site.Site(target, server or "", source or ""), self._report)
+        except site.OccupiedError:
+            raise CommandError(f"{target} is neither an empty folder nor an earlier export. Choose another folder.") from None
+        except OSError as error:
+            raise CommandError(f"{error.filename}: {error.strerror}.") from None
+        sizes = [path.stat().st_size for path in target.rglob("*") if path.is_file()]
+        self.stdout.write(f"Wrote {len(sizes):,} files ({sum(sizes) / 1e6:.0f} MB) to {target}.\n"
+                          "Upload the folder to a web host, or preview it by running `python3 -m http.server` in it.")
+
+    def _report(self, done: int, total: int) -> None:
+        if done == 1 or done % 25 == 0:
+            self.stdout.write(f"{done} of {total} concepts and scenarios")
+            self.stdout.flush()
+
+
+def _url(text: str) -> str:
+    parts = urlsplit(text)
+    if parts.scheme not in ("http", "https") or not parts.netloc:
+        raise ArgumentTypeError("must begin with https:// or http://")
+    return text
