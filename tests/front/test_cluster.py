@@ -272,9 +272,3 @@ def test_drawing_the_same_moment_twice_gives_the_same_picture(trace):
     told = trace.evaluate("""() => { const look = () => picture.canvases.map((canvas) => canvas.toDataURL()).join();
       show(1.51e9); const first = look(); for (const t of [2.9e9, 0, 0.7e9, 1.3e9]) show(t); show(1.51e9); return look() === first }""")
     assert told
-
-
-def test_kinds_have_letters_of_their_own(trace):
-    told = trace.evaluate("""async () => (await import("/static/distviz/marks/letter.js")).lettersOf(["Prepare", "Promise", "Accept", "Accepted", "AppendEntries", "Ask", "P", ""])""")
-    assert told[:5] == ["P", "Pm", "A", "Ad", "AE"]
-    assert len(set(told)) == len(told)

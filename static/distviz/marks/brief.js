@@ -1,9 +1,10 @@
 // Abbreviates a value to the available space: in full, as a summary of each part, or as some parts and the count of the rest.
 
 import { number } from "../lib/format.js";
+import { t } from "../lib/text.js";
 import { isBallot } from "../trace/hue.js";
 import { partOf } from "./times.js";
-import { fieldWords, shortId, valueText } from "./value.js";
+import { fieldWords, keyWords, valueText } from "./value.js";
 
 /** The longest text for the value of the field `name` that `fits(text)` accepts, or the shortest if it accepts none. */
 export function briefText(value, name, fits) {
@@ -19,7 +20,8 @@ export function briefText(value, name, fits) {
 
 function firstParts(parts, shown) {
   const more = parts.length - shown;
-  return parts.slice(0, shown).join(", ") + (more ? ` +${number(more)}` : "");
+  const some = parts.slice(0, shown).join(", ");
+  return more ? t("{some} and {count} more", { some, count: number(more) }) : some;
 }
 
 function partsOf(value, name) {
@@ -27,7 +29,7 @@ function partsOf(value, name) {
   if (typeof value.f === "string") return [operation(value)];
   return Object.entries(value).filter(([, item]) => item !== null).map(([key, item]) => {
     const text = isRecord(item) ? summarise(item) : item === true ? "" : valueText(item, partOf(name, key));
-    return `${fieldWords(shortId(key))} ${text}`.trim();
+    return `${keyWords(key)} ${text}`.trim();
   });
 }
 
@@ -44,5 +46,5 @@ function operation({ f, key, value }) {
 function summarise(record) {
   if (typeof record.f === "string") return operation(record);
   const word = Object.values(record).find((value) => typeof value === "string" && value !== "");
-  return word === undefined ? "" : fieldWords(shortId(word));
+  return word === undefined ? "" : keyWords(word);
 }

@@ -95,6 +95,7 @@ function drawRow(context, { x, y, width }, row, { text, value }, hues, theme) {
   context.textBaseline = "middle";
   context.textAlign = "left";
   if (row.disk !== null) {
+    hues.marks?.add(row.disk ? "disk" : "unsynced");
     drum(context, from + 3, y, row.disk, theme);
     from += 10;
   }
@@ -124,7 +125,7 @@ function nameOf(context, row, room) {
 }
 
 /** A disk: full where it holds what the memory holds, hollow where it does not yet. */
-function drum(context, x, y, full, theme) {
+export function drum(context, x, y, full, theme) {
   context.lineWidth = 1;
   context.strokeStyle = full ? theme.ink2 : theme.unknown;
   context.fillStyle = theme.ink2;
@@ -143,6 +144,7 @@ function drum(context, x, y, full, theme) {
 export function drawLog(context, { x, y, width, height }, { log: entries, committed, held, disk }, hues, theme) {
   const side = Math.max(CELL_LEAST, Math.min(CELL, width / entries.length));
   const fitting = Math.max(1, Math.floor(width / side));
+  hues.marks?.add("log");
   const first = Math.max(0, entries.length - fitting);
   for (let place = first; place < entries.length; place += 1) {
     const [key, entry] = entries[place];
@@ -172,14 +174,15 @@ function drawCell(context, { x, y, width, height }, entry, stored, hues, theme) 
   if (width < 10) return;
   const text = entryText(entry, hues.names);
   context.font = `600 11px ${theme.font}`;
+  if (textWidth(context, text) > width - 2) return;
   context.textAlign = "center";
   context.textBaseline = "middle";
   context.fillStyle = stored ? theme.ground : theme.ink2;
-  context.fillText(text.slice(0, width >= 15 ? 2 : 1), x + width / 2, y + height / 2 + 0.5);
+  context.fillText(text, x + width / 2, y + height / 2 + 0.5);
   context.textAlign = "left";
 }
 
-/** What an entry is about, in a letter or two: the key that it writes, or the first letters of what it does. */
+/** What an entry is about: the key that it writes, or what it does. */
 function entryText(entry, names) {
   for (const name of ["key", "value", "kind", "f"]) if (typeof entry[name] === "string") return entry[name];
   const inner = Object.entries(entry).filter(([name, value]) => !names.includes(name) && value !== null && typeof value !== "number").at(-1)?.[1];

@@ -1,36 +1,11 @@
-// Messages on their ways: a disc in the hue of their ballot with the letters of their kind, a dot where there are
-// many, a ring while they wait, a cross where they died. And timers: a ring that empties.
+// Messages as dots, as rings while they are queued and as crosses where they were lost; and timers, as rings that empty.
 
-/** Short names for kinds of messages, each once: "P" for Prepare, "Pm" for Promise, "RV" for Request vote. */
-export function lettersOf(titles) {
-  const taken = new Map();
-  for (const title of titles) {
-    const found = optionsFor(title, [...taken.values()]).find((one) => !taken.has(one));
-    taken.set(found ?? `${taken.size}`, title);
-  }
-  return [...taken.keys()];
-}
-
-function optionsFor(title, others) {
-  const words = title.split(/[^\p{L}\p{N}]+|(?<=\p{Ll})(?=\p{Lu})/u).filter(Boolean);
-  const first = (words[0]?.[0] ?? "?").toUpperCase();
-  const rest = [...words.join("").slice(1).toLowerCase()];
-  const like = others.filter((other) => other[0]?.toUpperCase() === first).join("").toLowerCase();
-  const telling = rest.filter((letter) => !like.includes(letter) && !"aeiou".includes(letter));
-  const initials = words.length > 1 ? [first + words[1][0].toUpperCase()] : [];
-  const more = [...telling, ...rest.reverse(), ..."0123456789"].map((letter) => first + letter);
-  return words.length > 1 ? [...initials, first, ...more] : [first, ...more];
-}
-
-/** A disc of radius `size` in `colour` with `letters` in it. */
-export function disc(context, x, y, size, colour, letters, theme) {
+/** A disc of radius `size` in `colour`. */
+export function disc(context, x, y, size, colour) {
   context.fillStyle = colour;
   context.beginPath();
   context.arc(x, y, size, 0, 2 * Math.PI);
   context.fill();
-  if (!letters) return;
-  context.fillStyle = theme.ground;
-  context.fillText(letters, x, y + 0.5);
 }
 
 /** A message that came, but has to wait. */
@@ -58,8 +33,8 @@ export function dead(context, x, y, size, colour, theme) {
   }
 }
 
-/** A timer, of which the share `left` (1 to 0) is still to run, with the first letter of its name. */
-export function timerRing(context, x, y, size, left, letter, theme) {
+/** A timer, of which the share `left` (1 to 0) is still to run. */
+export function timerRing(context, x, y, size, left, theme) {
   context.lineWidth = 2;
   context.lineCap = "butt";
   context.strokeStyle = theme.line;
@@ -72,9 +47,10 @@ export function timerRing(context, x, y, size, left, letter, theme) {
   context.beginPath();
   context.arc(x, y, size, -Math.PI / 2 - 2 * Math.PI * left, -Math.PI / 2);
   context.stroke();
-  context.font = `600 ${1.375 * size}px ${theme.font}`;
-  context.textAlign = "center";
-  context.textBaseline = "middle";
-  context.fillStyle = theme.ink2;
-  context.fillText(letter, x, y + 0.5);
+  context.lineWidth = 1.25;
+  context.beginPath(); // the hands of a clock
+  context.moveTo(x, y - size * 0.55);
+  context.lineTo(x, y);
+  context.lineTo(x + size * 0.45, y);
+  context.stroke();
 }

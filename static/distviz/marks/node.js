@@ -11,7 +11,7 @@ import { shortId, valueText } from "./value.js";
 /** The least size of a box that is drawn as a card, and as a compact card. */
 const CARD = [84, 40];
 const COMPACT = [40, 18];
-export const TIMER_ROOM = 19;
+const TIMER_ROOM = 19;
 
 /** "card", "compact" or "cell": with how much detail a box is drawn. */
 export function levelOf({ width, height, scale = 1 }) {
@@ -37,9 +37,19 @@ function clockWords({ skew_ms: skew, drift_ppm: drift }) {
 }
 
 /** Draw `view` = {node, ills, hues (see trace/hue.js), timers: how many are pending,
- *  selected, hovered, copies: of nodes that keep keys, {draw(context, area, theme), differs, fields: those that it replaces}} into `box`. */
+ *  selected, hovered, copies: of nodes that keep keys, {draw(context, area, theme), differs, fields: those that it replaces}} into `box`.
+ *  Returns the Set of the marks that it used: keys of marks/legend_entries.js, and "short_name". */
 export function drawNode(context, box, view, theme) {
-  enlarged(context, box, (usual) => drawUsual(context, usual, view, theme));
+  const marks = new Set(view.ills);
+  enlarged(context, box, (usual) => drawUsual(context, usual, { ...view, hues: { ...view.hues, marks } }, theme));
+  return marks;
+}
+
+/** The node's name if it is at most `room` wide, or else its short name. */
+function nameIn(context, { id }, room, { marks }) {
+  if (textWidth(context, id) <= room) return id;
+  if (shortId(id) !== id) marks.add("short_name");
+  return fitText(context, shortId(id), room);
 }
 
 function drawUsual(context, box, view, theme) {
@@ -69,7 +79,7 @@ function isDoubting({ fields, state }) {
 
 /** How many timers a card shows at most: a doubt is said in words, and takes their room. */
 export function timersOn(node) {
-  return isDoubting(node) ? 0 : 3;
+  return isDoubting(node) ? 0 : 1;
 }
 
 function body(context, box, { node, ills }, theme, radius) {
@@ -181,7 +191,7 @@ function header(context, left, right, line, { node, ills, timers, hues }, theme,
   const fontOf = (size) => `${leads ? 700 : 620} ${size}px ${theme.font}`;
   context.font = fontOf(sizes.find((size) => ((context.font = fontOf(size)), textWidth(context, node.id) <= end - from)) ?? sizes[0]);
   context.fillStyle = leads ? theme.ground : isGone(node) ? theme.ink2 : theme.ink;
-  const name = fitText(context, textWidth(context, node.id) <= end - from ? node.id : shortId(node.id), end - from);
+  const name = nameIn(context, node, end - from, hues);
   context.fillText(name, from, line);
   const words = from + textWidth(context, name) + 7;
   const doubts = !ills.length && isDoubting(node);
@@ -210,8 +220,7 @@ function drawCompact(context, box, view, theme) {
   context.textAlign = "left";
   context.font = `600 11px ${theme.font}`;
   context.fillStyle = leads ? theme.ground : isGone(node) ? theme.ink3 : theme.ink;
-  const whole = textWidth(context, node.id) <= right - from;
-  context.fillText(fitText(context, whole ? node.id : shortId(node.id), right - from), from, line);
+  context.fillText(nameIn(context, node, right - from, hues), from, line);
   const area = { x: left, y: box.y + 18, width: right - left, height: box.height - 22 };
   if (second && view.copies) view.copies.draw(context, area, theme);
   else if (second) underName(context, area, node, hues, theme);
@@ -228,7 +237,7 @@ function underName(context, area, node, hues, theme) {
   context.fillText(fitText(context, text, area.width), area.x, area.y + Math.min(6, area.height / 2));
 }
 
-function drawCell(context, { x, y, width, height }, { node, ills, copies }, theme) {
+function drawCell(context, { x, y, width, height }, { node, ills, copies, hues }, theme) {
   const gone = isGone(node);
   roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, 2);
   context.fillStyle = gone ? theme.stoppedSoft : node.hue >= 0 ? hueColour(theme, node.hue) : theme.line2;
@@ -249,6 +258,6 @@ function drawCell(context, { x, y, width, height }, { node, ills, copies }, them
   context.textAlign = "center";
   context.textBaseline = "middle";
   context.fillStyle = node.hue >= 0 ? theme.ground : theme.ink2;
-  context.fillText(fitText(context, shortId(node.id), width - 4), x + width / 2, y + height / 2 + 0.5);
+  context.fillText(nameIn(context, node, width - 4, hues), x + width / 2, y + height / 2 + 0.5);
   context.textAlign = "left";
 }

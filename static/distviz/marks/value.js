@@ -1,4 +1,4 @@
-// Values of fields in few letters: "3.p1" for a ballot, "a0" for acceptor-0, "x 5" for a register.
+// Values of fields in one line: "3 (proposer-1)" for a ballot, "x 5" for a register.
 
 import { t } from "../lib/text.js";
 import { isBallot } from "../trace/hue.js";
@@ -23,13 +23,23 @@ export function fieldWords(name) {
   return plainWord(name.replace(/_ns$/, ""));
 }
 
+/** A key of a record: the id of a node as it is, the name of a field in words. */
+export function keyWords(key) {
+  return isId(key) ? key : fieldWords(key);
+}
+
 /** A value as it is shown in one line; `name`: of the field that holds it. */
 export function valueText(value, name = "") {
   if (value === null || value === undefined) return "–";
   if (typeof value === "boolean") return value ? t("yes") : t("no");
   if (typeof value === "number") return fieldNumber(value, name);
-  if (typeof value === "string") return value === "" ? "–" : shortId(value);
+  if (typeof value === "string") return value === "" ? "–" : stringText(value);
   return cut(Array.isArray(value) ? listText(value, name) : recordText(value, name));
+}
+
+/** A string that looks like a decimal, such as the value "0.452" of client-0's write number 452, is quoted. */
+export function stringText(text) {
+  return /^\d+\.\d+$/.test(text) ? `“${text}”` : text;
 }
 
 function listText(list, name) {
@@ -40,8 +50,8 @@ function listText(list, name) {
 function recordText(record, of) {
   const entries = Object.entries(record);
   if (!entries.length) return "–";
-  if (isBallot(record)) return `${record.number}.${shortId(record.node)}`;
-  return parts(entries.filter(([name, value]) => value !== null || isId(name)), ([name, value]) => (value === true || value === null ? shortId(name) : `${fieldWords(shortId(name))}${/^\d/.test(name) ? ":" : ""} ${valueText(value, partOf(of, name))}`), ", ");
+  if (isBallot(record)) return `${record.number} (${record.node})`;
+  return parts(entries.filter(([name, value]) => value !== null || isId(name)), ([name, value]) => (value === true || value === null ? name : `${keyWords(name)}${/^\d/.test(name) ? ":" : ""} ${valueText(value, partOf(of, name))}`), ", ");
 }
 
 /** The first of `list` as texts; what nobody could read is not made. */

@@ -67,7 +67,7 @@ export function alteration({ extra_ms: extra, loss, duplicate }) {
   return words.join(t(", ")) || t("repaired");
 }
 
-/** A label in a pill, centred at x, y. */
+/** A label in a pill, centred at x, y. Returns its box. */
 export function pill(context, x, y, text, theme) {
   context.font = `500 11px ${theme.font}`;
   const width = context.measureText(text).width + 10;
@@ -82,4 +82,5 @@ export function pill(context, x, y, text, theme) {
   context.fillStyle = theme.unknown;
   context.fillText(text, x, y + 0.5);
   context.textAlign = "left";
+  return { x: x - width / 2, y: y - 7.5, width, height: 15 };
 }

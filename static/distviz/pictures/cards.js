@@ -3,11 +3,13 @@
 import { enlarged, sizeCanvas } from "../lib/canvas.js";
 import { arrange, boxAt } from "../layouts/roles.js";
 import { within } from "../layouts/ways.js";
+import { hueEntry, markEntry, shortNameEntry } from "../marks/legend_entries.js";
 import { timerRing } from "../marks/letter.js";
-import { TIMER_ROOM, drawNode, levelOf, timersOn } from "../marks/node.js";
+import { drawNode, levelOf, timersOn } from "../marks/node.js";
 import { clusterFrame } from "../trace/cluster.js";
 import { Talk } from "../trace/talk.js";
 import { illsOf, usualHealth } from "../trace/usual.js";
+import { Legend, distinct, legendLines } from "./legend.js";
 import { Couriers } from "./message_layer.js";
 import { Wires } from "./link_layer.js";
 
@@ -26,8 +28,10 @@ export class Picture {
   }
 
   resize(width, height) {
-    if (width === this.width && height === this.height && devicePixelRatio === this.ratio) return;
-    Object.assign(this, { width, height, ratio: devicePixelRatio, nodes: null });
+    if (width === this.width && height === this.canvasHeight && devicePixelRatio === this.ratio) return;
+    this.strip = new Legend(this.legendLines(width, height), width, height);
+    // `height` excludes the legend, so that every layout leaves it free.
+    Object.assign(this, { width, height: this.strip.y, canvasHeight: height, ratio: devicePixelRatio, nodes: null });
     this.contexts = this.canvases.map((canvas) => sizeCanvas(canvas, width, height));
   }
 
@@ -48,11 +52,27 @@ export class Picture {
     this.#drawWires(shown, view);
     this.#drawNodes(shown, timers, view);
     const top = this.contexts[2];
-    top.clearRect(0, 0, this.width, this.height);
+    top.clearRect(0, 0, this.width, this.canvasHeight);
+    this.timed = false;
     this.drawTimers(top, shown, timers, view.t_ns);
     this.couriers.place(view, this.wires, this.boxes);
+    this.#drawLegend(shown, view);
+    Object.assign(this.couriers, { obstacles: [...(this.wires.labels ?? []), ...this.textAreas()], bottom: this.height });
     this.couriers.draw(top, view, this.width, this.boxes, this.theme);
     return shown;
+  }
+
+  #drawLegend(shown, view) {
+    const { strip, theme, couriers, contexts: [, context] } = this;
+    if (!strip.lines) return;
+    const { count, hue } = couriers.buffer;
+    const coloured = this.system.hue?.length > 0 && (shown.nodes.some((node) => node.hue >= 0) || hue.subarray(0, count).some((number) => number >= 0));
+    const others = distinct([
+      ...this.legend(shown, view), coloured && hueEntry(this.system.hue[0]), ...this.nodeEntries.flat(),
+      ...[...(this.wires.marks ?? [])].map(markEntry), this.timed && markEntry("timer"),
+    ]);
+    strip.indented = couriers.every > 1;
+    strip.draw(context, couriers.explain(view, this.talk.kindsBy(view.t_ns), others, (entries) => strip.fits(context, entries, theme), theme), theme);
   }
 
   /** Where everything stands: anew where there are other nodes, another size or another theme. */
@@ -69,12 +89,29 @@ export class Picture {
       this.system = store.system ?? {};
       this.cards = this.cardsOf(shown.nodes);
       this.boxes = this.place(shown.nodes);
-      this.contexts[1].clearRect(0, 0, this.width, this.height);
+      this.contexts[1].clearRect(0, 0, this.width, this.canvasHeight);
+      this.strip.painted = null;
     }
-    Object.assign(this, { nodes: shown.nodes, roles, wires: this.wire(shown.nodes), wired: null, painted: [] });
+    Object.assign(this, { nodes: shown.nodes, roles, wires: this.wire(shown.nodes), wired: null, painted: [], nodeEntries: [] });
   }
 
   // What a picture of a system of its own does in its own way
+
+  /** The number of lines of the legend on a canvas of this size; 0 for a picture that draws its own. */
+  legendLines(width, height) {
+    return legendLines(width, height);
+  }
+
+  /** Legend entries (marks/legend_entries.js) for the picture's own marks, given (shown, view). Those of messages, links, timers and
+   *  the usual cards are added to them. */
+  legend() {
+    return [];
+  }
+
+  /** Boxes {x, y, width, height} with text, other than nodes, that messages must not cover. */
+  textAreas() {
+    return [];
+  }
 
   /** Which fields the cards of `nodes` show, by role. */
   cardsOf() {
@@ -120,8 +157,9 @@ export class Picture {
   }
 
   /** Draw the node at `place`; view: see marks/node.js, with its `particulars`. */
-  drawOne(context, box, view) {
-    drawNode(context, box, view, this.theme);
+  drawOne(context, box, view, place) {
+    const marks = drawNode(context, box, view, this.theme);
+    this.nodeEntries[place] = [...marks].map((key) => (key === "short_name" ? shortNameEntry(view.node) : markEntry(key)));
   }
 
   /** What the pointer is on, in a few words; null: as usual, "": the picture says it. */
@@ -136,7 +174,7 @@ export class Picture {
     this.wired = { cut: shown.cut, links: shown.links, sign };
     if (before?.sign === sign && alike(before.cut, shown.cut) && alike(before.links, shown.links)) return;
     const [context] = this.contexts;
-    context.clearRect(0, 0, this.width, this.height);
+    context.clearRect(0, 0, this.width, this.canvasHeight);
     context.lineCap = "butt"; // a mark that was drawn earlier leaves it round, which changes dashed lines
     this.drawUnder(context, shown, marked, view);
   }
@@ -178,16 +216,14 @@ export class Picture {
     return found;
   }
 
-  /** The next timers of each card, as rings in its upper right corner; the one that is due first outermost. */
+  /** The next timer of each card, as a ring in its upper right corner. */
   drawTimers(context, { index, nodes, t_ns }, timers, now_ns = t_ns) {
-    for (const [id, pending] of timers) {
+    for (const [id, [{ set_ns, due_ns }]] of timers) {
       const box = this.boxes[index.get(id)];
-      if (!box || levelOf(box) !== "card") continue;
-      const size = Math.max(6.5, 8 / (box.scale ?? 1)); // its letter can be read
-      enlarged(context, box, ({ x, y, width, height }) => pending.slice(0, timersOn(nodes[index.get(id)])).forEach(({ name, set_ns, due_ns }, place) => {
-        const left = Math.max(0, Math.min(1, (due_ns - now_ns) / (due_ns - set_ns || 1)));
-        timerRing(context, x + width - 15 - place * TIMER_ROOM, y + (height >= 66 ? 16 : 13), size, left, name[0].toUpperCase(), this.theme);
-      }));
+      if (!box || levelOf(box) !== "card" || !timersOn(nodes[index.get(id)])) continue;
+      const left = Math.max(0, Math.min(1, (due_ns - now_ns) / (due_ns - set_ns || 1)));
+      enlarged(context, box, ({ x, y, width, height }) => timerRing(context, x + width - 15, y + (height >= 66 ? 16 : 13), 6.5, left, this.theme));
+      this.timed = true;
     }
   }
 

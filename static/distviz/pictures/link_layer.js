@@ -22,6 +22,9 @@ export class Wires {
     this.talk = talk;
     this.ways = new Map();
     this.drawn = null;
+    /** What the last `draw` painted: the boxes of its labels, and the keys of its marks in marks/legend_entries.js. */
+    this.labels = [];
+    this.marks = new Set();
   }
 
   /** The way between two places, in whichever direction. */
@@ -66,6 +69,7 @@ export class Wires {
   /** Draw everything: `cut` and `links` as a frame gives them, `marked`: "a->b" of links to be pointed out. */
   draw(context, { index, cut, links }, marked, theme) {
     const cuts = this.#cuts(index, cut);
+    Object.assign(this, { labels: [], marks: new Set() });
     const pale = this.all().length > 60;
     for (const one of this.quiet ? [] : this.all()) {
       if (cuts.has(one.a * PLACES + one.b)) continue;
@@ -96,6 +100,7 @@ export class Wires {
   #chip(context, one, there, back, count, theme) {
     const size = count > 24 ? 4.5 : count > 8 ? 6.5 : 8.5;
     const [x, y] = this.seen(one, size);
+    this.marks.add(there && back ? "cut" : "one_way");
     if (there && back) return cutChip(context, x, y, size, theme);
     const [x0, y0] = along(one, 0.45, false, [0, 0], 0);
     const [x1, y1] = along(one, 0.55, false, [0, 0], 0);
@@ -129,7 +134,7 @@ export class Wires {
     if (a === undefined || b === undefined || a === b) return;
     drawWire(context, this.between(a, b).points, theme.unknown, 1.25);
     const [x, y] = this.point(a, b, 0.34, [0, 0]);
-    pill(context, x, y, alteration(link), theme);
+    this.labels.push(pill(context, x, y, alteration(link), theme));
   }
 
   /** The link within `reach` px of a point, as "a->b" in the direction on whose side the point lies; or null. */

@@ -1,13 +1,20 @@
 // The messages of a picture: where each is on its way, drawn with as much detail as there is room for.
 
 import { textWidth } from "../lib/canvas.js";
-import { dead, disc, lettersOf, waiting } from "../marks/letter.js";
+import { markEntry, messageEntry } from "../marks/legend_entries.js";
+import { dead, waiting } from "../marks/letter.js";
+import { PLAIN, SHAPE_COUNT, drawSymbol } from "../marks/message.js";
 import { hueColour } from "../marks/hue.js";
+import { t } from "../lib/text.js";
 import { LOOK, OUTSIDE, flying, messageBuffer } from "../trace/messages.js";
 import { Spray, worthSpraying } from "./spray.js";
 
-const LETTERED_UP_TO = 110;
-const TITLED_UP_TO = 12;
+const SHAPED_UP_TO = 160;
+const LARGE_UP_TO = 40;
+const TITLED_UP_TO = 8; // with more messages, only one of each kind is labelled
+const TEXT_FROM_PX = 24; // a narrower node has no text
+const CLEAR_PX = 7;
+const BACK_OFF = { px: 2, steps: 20 };
 const OUTSIDE_PX = 46;
 const QUEUE_PX = 13;
 const TRAIL_ALPHA = 0.5;
@@ -19,10 +26,18 @@ export class Couriers {
     this.y = new Float32Array(this.buffer.capacity);
     /** Only about every n-th message is drawn. */
     this.every = 1;
-    /** True where nodes are so small that letters would cover them. */
+    /** True where nodes are so small that symbols would cover them. */
     this.tiny = false;
     /** True where nothing else is on the canvas of the messages. */
     this.alone = false;
+    /** Boxes with text, other than nodes, that messages pass behind. */
+    this.obstacles = [];
+    /** The y below which no message is drawn. */
+    this.bottom = Infinity;
+    /** The number of a kind -> its shape, for the kinds that are in the legend. */
+    this.shapes = new Map();
+    /** 1 for each message of the buffer that is painted. */
+    this.visible = new Uint8Array(this.buffer.capacity);
     this.spray = new Spray();
     this.point = [0, 0];
   }
@@ -56,7 +71,18 @@ export class Couriers {
     let share = progress[at];
     if (look[at] === LOOK.WAITING) share -= this.#queued(from, to, wires, queues);
     wires.point(from, to, share, this.point);
+    if (!this.tiny && this.buffer.count <= SHAPED_UP_TO) this.#backOff(from, to, share, wires, boxes);
     [this.x[at], this.y[at]] = this.point;
+  }
+
+  /** Moves `this.point` along its link until it is clear of the node at the nearer end. */
+  #backOff(from, to, share, wires, boxes) {
+    const box = boxes[share < 0.5 ? from : to];
+    const { points } = wires.between(from, to);
+    const step = BACK_OFF.px / (Math.hypot(points.at(-2) - points[0], points.at(-1) - points[1]) || 1);
+    for (let steps = 1; steps <= BACK_OFF.steps && steps * step < Math.abs(share - 0.5) && near(box, ...this.point, CLEAR_PX); steps += 1) {
+      wires.point(from, to, share + Math.sign(0.5 - share) * steps * step, this.point);
+    }
   }
 
   /** Those that wait stand behind each other: how much of its way the next one stays back. */
@@ -69,23 +95,47 @@ export class Couriers {
     return Math.min(0.8, (place * QUEUE_PX) / length);
   }
 
+  /** Gives shapes to as many of `kinds` (those used so far, in order) as the legend has room for, and returns the legend's entries,
+   *  with `others` among them. Kinds in flight come first. `fits(entries)`: whether the legend has room for these. */
+  explain({ store }, kinds, others, fits, theme) {
+    const { count, kind, look } = this.buffer;
+    const drawn = Array.from({ length: count }, (_, at) => at).filter((at) => !Number.isNaN(this.x[at]));
+    const looks = new Set(drawn.map((at) => look[at]));
+    const current = new Set(drawn.map((at) => kind[at]));
+    const states = [[LOOK.DEAD, "lost"], [LOOK.WAITING, "queued"], [LOOK.TRAIL, "delivered"]].filter(([seen]) => looks.has(seen)).map(([, key]) => markEntry(key));
+    const colour = this.plainColour(theme);
+    const entriesOf = (named) => [
+      ...kinds.filter((number) => named.includes(number)).map((number) => messageEntry(titleOf(store, number), kinds.indexOf(number), colour)),
+      ...others, ...([...current].some((number) => !named.includes(number)) ? [messageEntry(named.length ? t("other message") : t("message"), PLAIN, colour)] : []), ...states,
+    ];
+    const named = this.tiny || count > SHAPED_UP_TO ? [] : kinds.slice(0, SHAPE_COUNT).sort((a, b) => current.has(b) - current.has(a));
+    while (named.length && !fits(entriesOf(named))) named.pop();
+    this.shapes = new Map(named.map((number) => [number, kinds.indexOf(number)]));
+    return entriesOf(named);
+  }
+
+  /** The colour of a message without a ballot or term. */
+  plainColour(theme) {
+    return theme.ink3;
+  }
+
   draw(context, { store, message }, width, boxes, theme) {
-    const { count } = this.buffer;
-    const roomy = width >= 520;
-    const lettered = !this.tiny && count <= (roomy ? LETTERED_UP_TO : 36);
+    const { count, look } = this.buffer;
+    const shaped = !this.tiny && count <= SHAPED_UP_TO;
     const scale = boxes[0]?.scale ?? 1;
-    const size = lettered ? Math.max(9.5, 8 * scale) : scale * (this.tiny || count > 500 ? 2.6 : 3.6);
-    this.#know(store.system);
-    context.textAlign = "center";
-    context.textBaseline = "middle";
-    context.font = `640 ${Math.max(11, 9 * scale)}px ${theme.font}`;
-    const sprayed = this.alone && !lettered && worthSpraying(context, count);
+    const size = shaped ? (count > LARGE_UP_TO || width < 520 ? 5 : width < 900 ? 6 : 7.5) : scale * (this.tiny || count > 500 ? 2.6 : 3.6);
+    const covered = [...boxes.filter((box) => box.width >= TEXT_FROM_PX), ...this.obstacles];
+    for (let at = 0; at < count; at += 1) {
+      const [x, y] = [this.x[at], this.y[at]];
+      this.visible[at] = !Number.isNaN(x) && y + size < this.bottom && !covered.some((box) => near(box, x, y, Math.max(4, size - 1)));
+    }
+    const sprayed = this.alone && !shaped && worthSpraying(context, count);
     if (sprayed) this.#sprayPlain(context, size, theme);
-    const left = (at) => !sprayed || !this.#isPlain(at);
-    for (let at = 0; at < count; at += 1) if (this.buffer.look[at] === LOOK.TRAIL && left(at)) this.#paint(context, at, size, lettered, theme);
-    for (let at = 0; at < count; at += 1) if (this.buffer.look[at] !== LOOK.TRAIL && left(at)) this.#paint(context, at, size, lettered, theme);
+    const left = (at) => this.visible[at] && (!sprayed || !this.#isPlain(at));
+    for (let at = 0; at < count; at += 1) if (look[at] === LOOK.TRAIL && left(at)) this.#paint(context, at, size, theme);
+    for (let at = 0; at < count; at += 1) if (look[at] !== LOOK.TRAIL && left(at)) this.#paint(context, at, size, theme);
     context.globalAlpha = 1;
-    if (lettered && roomy && count <= TITLED_UP_TO) this.#titles(context, size, scale, boxes, theme);
+    if (shaped && count <= LARGE_UP_TO) this.#titles(context, store, size, width, [...boxes, ...this.obstacles], theme);
     if (message !== undefined && message !== null) this.#ring(context, message, size, theme);
   }
 
@@ -97,48 +147,41 @@ export class Couriers {
 
   #sprayPlain(context, size, theme) {
     const { spray, buffer, x, y } = this;
-    spray.begin(context, hueColour(theme, -1));
+    spray.begin(context, this.plainColour(theme));
     for (let at = 0; at < buffer.count; at += 1) {
-      if (this.#isPlain(at) && !Number.isNaN(x[at])) spray.dot(x[at], y[at], size, buffer.look[at] === LOOK.TRAIL ? TRAIL_ALPHA : 1);
+      if (this.#isPlain(at) && this.visible[at]) spray.dot(x[at], y[at], size, buffer.look[at] === LOOK.TRAIL ? TRAIL_ALPHA : 1);
     }
     spray.end(context);
   }
 
-  #know(system) {
-    if (this.system === system && this.letters) return;
-    this.system = system;
-    this.titles = (system?.messages ?? []).map(({ title }) => title);
-    this.letters = lettersOf(this.titles);
-  }
-
-  #paint(context, at, size, lettered, theme) {
+  #paint(context, at, size, theme) {
     const { look, hue, kind } = this.buffer;
     const [x, y] = [this.x[at], this.y[at]];
-    if (Number.isNaN(x)) return;
-    const colour = hueColour(theme, hue[at]);
+    const colour = hueColour(theme, hue[at], this.plainColour(theme));
     context.globalAlpha = look[at] === LOOK.TRAIL ? TRAIL_ALPHA : 1;
     if (look[at] === LOOK.DEAD) dead(context, x, y, Math.max(4.5, size), theme.failed, theme);
     else if (look[at] === LOOK.WAITING) waiting(context, x, y, size, colour);
-    else disc(context, x, y, size, colour, lettered ? this.letters[kind[at]] ?? "" : "", theme);
+    else drawSymbol(context, x, y, size, this.shapes.get(kind[at]) ?? PLAIN, colour, theme);
   }
 
-  /** The names of the kinds beside the discs, where they cover neither each other nor a node. */
-  #titles(context, size, scale, boxes, theme) {
-    const taken = boxes.map(({ x, y, width, height }) => [x, y, width, height]);
-    context.font = `500 ${Math.max(11, 10 * scale)}px ${theme.font}`;
-    context.textAlign = "left";
-    context.lineWidth = 3;
-    context.lineJoin = "round";
-    context.strokeStyle = theme.surface;
-    context.fillStyle = theme.ink2;
-    for (let at = 0; at < this.buffer.count; at += 1) {
-      if (Number.isNaN(this.x[at]) || this.buffer.look[at] === LOOK.DEAD) continue;
-      const text = this.titles[this.buffer.kind[at]] ?? "";
-      const width = textWidth(context, text);
-      const box = [this.x[at] + size + 3, this.x[at] - size - 3 - width].map((x) => [x, this.y[at] - 7 * scale, width, 14 * scale])
-        .find((one) => !taken.some((other) => overlap(one, other)) && !this.#covers(one, at, size));
+  /** Labels messages with their kind, where the label covers no other label, message or node. */
+  #titles(context, store, size, width, boxes, theme) {
+    const { count, look, kind } = this.buffer;
+    const taken = boxes.map((box) => [box.x - 2, box.y - 2, box.width + 4, box.height + 4]);
+    const letters = width < 900 ? 11 : 13;
+    const labelled = new Set();
+    Object.assign(context, { font: `550 ${letters}px ${theme.font}`, textAlign: "left", textBaseline: "middle" });
+    Object.assign(context, { lineWidth: 3, lineJoin: "round", strokeStyle: theme.surface, fillStyle: theme.ink2 });
+    for (let at = 0; at < count; at += 1) {
+      if (!this.visible[at] || look[at] === LOOK.DEAD || ((count > TITLED_UP_TO || width < 520) && labelled.has(kind[at]))) continue;
+      const text = titleOf(store, kind[at]);
+      const length = textWidth(context, text);
+      const box = [this.x[at] + size + 5, this.x[at] - size - 5 - length].map((x) => [x, this.y[at] - 8, length, 16])
+        .find((label) => label[0] > 0 && label[0] + length < width && label[1] > 0 && label[1] + 16 < this.bottom
+          && !taken.some((other) => overlap(label, other)) && !this.#covers(label, at, size + 2));
       if (!box) continue;
       taken.push(box);
+      labelled.add(kind[at]);
       context.strokeText(text, box[0], this.y[at] + 0.5);
       context.fillText(text, box[0], this.y[at] + 0.5);
     }
@@ -146,8 +189,7 @@ export class Couriers {
 
   #covers([x, y, width, height], self, size) {
     for (let at = 0; at < this.buffer.count; at += 1) {
-      if (at === self) continue;
-      if (this.x[at] > x - size && this.x[at] < x + width + size && this.y[at] > y - size && this.y[at] < y + height + size) return true;
+      if (at !== self && this.visible[at] && near({ x, y, width, height }, this.x[at], this.y[at], size)) return true;
     }
     return false;
   }
@@ -174,6 +216,15 @@ export class Couriers {
     }
     return found;
   }
+}
+
+function titleOf({ system }, kind) {
+  return system?.messages?.[kind]?.title ?? "";
+}
+
+/** Whether a point is less than `reach` px from a box. */
+function near(box, x, y, reach) {
+  return x > box.x - reach && x < box.x + box.width + reach && y > box.y - reach && y < box.y + box.height + reach;
 }
 
 function overlap([ax, ay, aw, ah], [bx, by, bw, bh]) {

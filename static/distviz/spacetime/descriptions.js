@@ -2,7 +2,7 @@
 
 import { span } from "../lib/format.js";
 import { t } from "../lib/text.js";
-import { fieldWords, shortId, valueText } from "../marks/value.js";
+import { fieldWords, stringText, valueText } from "../marks/value.js";
 import { OUTSIDE } from "../trace/messages.js";
 import { CUT, DELIVERED, DOWN, DROPPED, IN_FLIGHT, LOST } from "../trace/spacetime.js";
 import { tickWords } from "./time_axis.js";
@@ -49,7 +49,7 @@ export function timerLines({ kind, node, at_ns }, { system, lanes, duration_ns }
 /** A changed field: "ballot = (3, 1)"; of a log, its newest entry. */
 export function changeWords({ field, value }) {
   if (isLog(value)) return `${fieldWords(field)} = ${value.length > 1 ? "…, " : ""}${valueText(value.at(-1), field)}`;
-  const names = value && typeof value === "object" ? Object.keys(value).map(shortId).join(" ") : ""; // an answer of nothing is one
+  const names = value && typeof value === "object" ? Object.keys(value).join(" ") : ""; // an answer of nothing is one
   return `${fieldWords(field)} = ${valueText(value, field) || names || "–"}`;
 }
 
@@ -69,7 +69,7 @@ export function transactionWords({ f, key, value, result, outcome }) {
 /** An operation: "write x 3". */
 export function operationWords({ f, key, value, result, outcome }) {
   if (f === "txn") return transactionWords({ f, value, result, outcome });
-  return [f, key, value].filter((one) => one !== null && one !== undefined).map((one) => (typeof one === "string" ? one : valueText(one))).join(" ");
+  return [f, key, value].filter((one) => one !== null && one !== undefined).map((one) => (typeof one === "string" ? stringText(one) : valueText(one))).join(" ");
 }
 
 /** How an operation ended. */

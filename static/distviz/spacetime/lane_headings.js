@@ -2,18 +2,20 @@
 
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
-import { shortId } from "../marks/value.js";
 
 const ROOM_PX = 84; // from here on there is room for a whole name and its role
 const LETTER_PX = 7;
+const TURNED_AT_MOST_PX = 120;
 
 /** `view`: see viewport.js; `seen`: changes whenever the lanes may stand elsewhere. */
 export function Heads({ desk, view, seen }) {
   seen.value; // drawn anew
   const chosen = desk.selection.value;
   const room = view.vertical ? view.apart : Infinity;
-  const names = shortNames(view.lanes.map(({ id }) => id), room);
-  return html`<div class="spacetime-heads" role="group" aria-label=${t("Processes")}>
+  const longest = Math.max(0, ...view.lanes.map(({ id }) => id.length)) * LETTER_PX + 6;
+  const turned = longest > room; // names that do not fit side by side are written upwards
+  return html`<div class=${`spacetime-heads ${turned ? "turned" : ""}`} role="group" aria-label=${t("Processes")}
+    style=${turned ? { height: `${Math.min(TURNED_AT_MOST_PX, longest + 14)}px` } : null}>
     ${view.lanes.map((lane, place) => {
       const across = view.across(place);
       if (lane.bare) return html`<span key=${lane.id} class="spacetime-head" hidden=${lane.hidden} style=${{ top: `${across}px` }}>${lane.node ? html`<b>${lane.id}</b>` : lane.id}</span>`;
@@ -23,7 +25,7 @@ export function Heads({ desk, view, seen }) {
         hidden=${across < view.ruler - 8 || across > view.breadth} style=${view.vertical ? { left: `${across}px`, maxWidth: `${Math.floor(room) - 2}px` } : { top: `${across}px` }}
         onClick=${() => desk.select(picked ? null : { node: lane.id })} onContextMenu=${(event) => menu(desk, lane, event)}
         onPointerEnter=${() => (desk.hovered.value = lane.id)} onPointerLeave=${() => (desk.hovered.value = null)}>
-        <b>${names[place]}</b>${room >= ROOM_PX && html`<small>${role}</small>`}
+        <b>${lane.id}</b>${room >= ROOM_PX && !turned && html`<small>${role}</small>`}
       </button>`;
     })}
   </div>`;
@@ -34,13 +36,4 @@ function menu(desk, lane, event) {
   event.preventDefault();
   desk.select({ node: lane.id });
   desk.menu.value = { target: { node: lane.id }, x: event.clientX, y: event.clientY };
-}
-
-/** The names as long as there is room for all of them, else short ones: "data_node-11" is "dn11". Two that would be the same get a letter more. */
-function shortNames(ids, room) {
-  const letters = Math.floor((room - 6) / LETTER_PX);
-  if (ids.every((id) => id.length <= letters)) return ids;
-  const known = new Map(ids.map((id) => [id, shortId(id)]));
-  const twice = (id) => ids.some((other) => other !== id && known.get(other) === known.get(id));
-  return ids.map((id) => (twice(id) ? id.replace(/^(..).*?(\d*)$/, "$1$2") : known.get(id)));
 }

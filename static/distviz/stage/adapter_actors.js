@@ -90,7 +90,7 @@ export const actors = {
   figures,
   note: () => t("★ marks the best value in each row; percentages are relative to the first lane. All lanes use the same seed, clients and actions. Each configuration is run only once, so small differences may be noise."),
   signs: () => [
-    ["out", t("a message in flight; its colour shows its ballot or term")],
+    ["out", t("a message in flight; its shape shows its kind, and its colour its ballot or term")],
     ["failed", t("a lost message")],
     ["down", t("crashed")],
     ["paused", t("paused")],

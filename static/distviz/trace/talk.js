@@ -6,6 +6,8 @@ export class Talk {
     this.trace = trace;
     this.seen = new Set();
     this.pairs = new Set();
+    /** The number of a kind of message -> when the first one was sent. */
+    this.firsts = new Map();
   }
 
   /** Look at the Segments that came since the last time. Returns true where a new pair was found. */
@@ -23,8 +25,15 @@ export class Talk {
     const roles = [...keyframe.nodes, ...(joined ?? []).map(({ node }) => node)].map(({ role }) => role);
     for (let row = 0; row < messages.id.length; row += 1) {
       const [src, dst] = [roles[messages.src[row]], roles[messages.dst[row]]];
+      const kind = messages.kind[row];
+      if (messages.src[row] !== messages.dst[row] && !(this.firsts.get(kind) <= messages.sent_ns[row])) this.firsts.set(kind, messages.sent_ns[row]);
       if (src && dst && messages.src[row] !== messages.dst[row]) this.pairs.add(src < dst ? `${src} ${dst}` : `${dst} ${src}`);
     }
+  }
+
+  /** The kinds of messages that have been sent by `t_ns`, in the order of their first use. */
+  kindsBy(t_ns) {
+    return [...this.firsts].filter(([, first_ns]) => first_ns <= t_ns).sort((a, b) => a[1] - b[1] || a[0] - b[0]).map(([kind]) => kind);
   }
 
   /** Whether nodes of these two roles talk with each other. */

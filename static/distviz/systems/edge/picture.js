@@ -28,6 +28,10 @@ const SPILLS_FROM = 0.9; // a draining spool no longer drops messages
 export class Picture extends Cards {
   couriers = new Packets();
 
+  legendLines() {
+    return 0;
+  }
+
   draw(view) {
     const shown = clusterFrame(view.store, view.state_ns ?? view.t_ns);
     if (!shown) return null;

@@ -37,13 +37,17 @@ class Spokes extends Wires {
 
 /** These messages have no ballot hue, so they use the colour of the update arrows. */
 class Updates extends Couriers {
-  draw(context, view, width, boxes, theme) {
-    super.draw(context, view, width, boxes, { ...theme, ink3: theme.ok });
+  plainColour(theme) {
+    return theme.ok;
   }
 }
 
 export class Picture extends Cards {
   couriers = new Updates();
+
+  legendLines(width) {
+    return width < 560 ? 2 : 1;
+  }
 
   place(nodes) {
     this.plan = arrangeFederation(nodes, this.width, this.height);
@@ -141,7 +145,7 @@ export function adapt(kernel) {
     t("Each arrow is a client's update, projected onto a plane so that most updates point to the right. An arrow's length shows the square root of the update's norm. Dashed arrows are updates that the server ignored."),
     ...kernel.hands().signs,
   ] });
-  const signs = () => [[(context, theme) => disc(context, 10, 10, 5, theme.ok, "", theme), t("a message in flight")], ...kernel.signs().slice(1)];
+  const signs = () => [[(context, theme) => disc(context, 10, 10, 5, theme.ok), t("a message in flight")], ...kernel.signs().slice(1)];
   const whole = (share) => percent(share);
   const noisy = ({ config }) => config?.privacy?.protection === "noise"; // without noise there is no epsilon, though older engines recorded 0
   const metrics = (system) => kernel.metrics(system, { accuracy: whole, worst_label: whole, traffic: trafficText })

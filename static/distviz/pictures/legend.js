@@ -1,0 +1,65 @@
+// The legend at the bottom of an actor picture. Its height depends only on the picture's size, so nodes stay in place when it changes.
+
+import { textWidth } from "../lib/canvas.js";
+
+const LINE = 15;
+const PADDING = 5;
+const MARGIN = 10;
+const SAMPLE = 17;
+const GAP = 11;
+/** The width of the note on sampled messages, which the lane shows in the lower left corner. */
+const NOTE = 190;
+
+/** The number of lines that suits a picture of this size. */
+export function legendLines(width, height) {
+  if (height < 200) return 1;
+  if (width < 560) return height < 300 ? 3 : 4;
+  return width < 900 && height >= 420 ? 3 : 2;
+}
+
+export class Legend {
+  /** `lines` of text, 0 for no legend, at the bottom of a canvas of `width` x `height`. */
+  constructor(lines, width, height) {
+    this.height = lines ? lines * LINE + PADDING : 0;
+    Object.assign(this, { lines, width, y: height - this.height, painted: null });
+    /** True while the lane shows its note on sampled messages. */
+    this.indented = false;
+  }
+
+  /** The positions of those `entries` (see marks/legend_entries.js) that fit: [{entry, x, y}]. Each takes the first line with room. */
+  layout(context, entries, theme) {
+    context.font = `450 11px ${theme.font}`;
+    const ends = Array.from({ length: this.lines }, (_, line) => (this.indented && line === this.lines - 1 ? NOTE : MARGIN));
+    return entries.flatMap((entry) => {
+      const width = (entry.draw ? SAMPLE : 0) + textWidth(context, entry.words);
+      const line = ends.findIndex((end) => end + width <= this.width - MARGIN / 2);
+      if (line < 0) return [];
+      ends[line] += width + GAP;
+      return [{ entry, x: ends[line] - width - GAP, y: this.y + PADDING / 2 + (line + 0.5) * LINE }];
+    });
+  }
+
+  /** Whether there is room for all `entries`. */
+  fits(context, entries, theme) {
+    return this.layout(context, entries, theme).length === entries.length;
+  }
+
+  /** Paints `entries`, unless they are on the canvas already. */
+  draw(context, entries, theme) {
+    const signature = `${this.indented}/${entries.map(({ key, words }) => `${key} ${words}`).join()}`;
+    if (!this.lines || signature === this.painted) return;
+    this.painted = signature;
+    context.clearRect(0, this.y, this.width, this.height);
+    for (const { entry, x, y } of this.layout(context, entries, theme)) {
+      entry.draw?.(context, x + 6, y, theme);
+      Object.assign(context, { font: `450 11px ${theme.font}`, fillStyle: theme.ink2, textAlign: "left", textBaseline: "middle" });
+      context.fillText(entry.words, x + (entry.draw ? SAMPLE : 0), y + 0.5);
+    }
+  }
+}
+
+/** `entries` without later ones of the same key, and without those that are false. */
+export function distinct(entries) {
+  const keys = new Set();
+  return entries.filter((entry) => entry && !keys.has(entry.key) && keys.add(entry.key));
+}
