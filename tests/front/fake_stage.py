@@ -19,6 +19,7 @@ HTML = """<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Stag
 <link rel="stylesheet" href="/static/distviz/style/charts.css"><link rel="stylesheet" href="/static/distviz/style/stage.css">
 <link rel="stylesheet" href="/static/distviz/style/story.css"><link rel="stylesheet" href="/static/distviz/style/lesson.css"><link rel="stylesheet" href="/static/distviz/style/spacetime.css">
 <link rel="stylesheet" href="/static/distviz/style/judge.css"><link rel="stylesheet" href="/static/distviz/style/sharing.css">
+<link rel="stylesheet" href="/static/distviz/style/stage_small.css">
 %s</head>
 <body class="on-stage"><main id="stage" data-page="stage" tabindex="-1"></main>
 <script type="application/json" id="page-data">%s</script><script type="module" src="/static/distviz/main.js"></script></body></html>"""

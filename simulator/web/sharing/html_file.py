@@ -37,7 +37,7 @@ MAX_BLOCKS = 1_800_000
 """Limit for the compressed traces. With everything else and in base64, the file stays below 3 MB."""
 
 STYLES = ("vendor/uplot.css", *(
-    f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing")))
+    f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing", "stage_small")))
 """The base stylesheet, then those of templates/_stage_styles.html."""
 
 BOOTSTRAP = "distviz/sharing/bootstrap.js"

@@ -2,9 +2,10 @@
 
 import { useCalm } from "../lib/calm.js";
 import { onThemeChange, readTheme, roundRect, sizeCanvas } from "../lib/canvas.js";
-import { moment, timeStep, timeTick } from "../lib/format.js";
+import { moment, number, timeStep, timeTick } from "../lib/format.js";
 import { effect, html, useEffect, useMemo, useRef, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
+import { useWidth } from "../lib/width.js";
 import { hatch } from "../marks/badge.js";
 import { packBands } from "../trace/events.js";
 import { actionAt } from "./actions.js";
@@ -13,11 +14,12 @@ import { SpanBar, momentAt, shareOf, usePinch, useSpan, zoomKeys } from "./timel
 
 const REDRAW_MS = 120;
 const BAND_ROWS = 3;
-const BAND = 5;
-const TOP = BAND_ROWS * (BAND + 1) + 3;
+const TALL = { band: 5, top: 21 }; // px: the height of a fault's band, and where the curve begins
+const LOW = { band: 3, top: 14 };
+const LOW_BELOW_PX = 56;
 const FOOT = 15;
-const MARKS_AT_MOST = 80;
-const FLAG_PX = 14;
+const APART_PX = { mark: 14, flag: 20, pennant: 12 }; // the widths of the markers
+const NAMED_AT_MOST = 4;
 const BESIDE = 20; // px: what lies beyond the edges is drawn as far as this
 const HATCHED = { paused: 3, draining: 6, cut: 4, link: 6 }; // kinds of bands that are not filled: how far their lines stand apart
 
@@ -46,29 +48,47 @@ function Marks({ desk }) {
   const [{ run, store }] = desk.lanes.value;
   const revision = useCalm(store.revision, REDRAW_MS).value;
   const span = desk.span.value;
-  const seen = ({ at_ns }) => at_ns >= span.from_ns && at_ns <= span.until_ns;
+  const [row, width] = useWidth(0, innerWidth);
+  const apart = (markers, px) => clustered(markers, span, px / width);
   const { actions, flags } = useMemo(() => {
     const unforeseen = store.segments().flatMap(({ tables }) => tables.actions.filter(({ by }) => by));
-    const all = [...run.actions, ...run.journal, ...unforeseen].sort((one, other) => one.at_ns - other.at_ns);
-    return { actions: all.filter(seen).slice(0, MARKS_AT_MOST), flags: desk.kernel.flags(store, desk.system).filter(seen).slice(0, MARKS_AT_MOST) };
-  }, [run.id, run.journal, store, revision, span]);
+    return { actions: apart([...run.actions, ...run.journal, ...unforeseen], APART_PX.mark), flags: apart(desk.kernel.flags(store, desk.system), APART_PX.flag) };
+  }, [run.id, run.journal, store, revision, span, width]);
   const at = ({ at_ns }) => ({ left: `${100 * shareOf(span, at_ns)}%` });
-  return html`<div class="timeline-marks">
-    ${actions.map((action, index) => {
-      const words = actionAt(desk.system, action, desk.duration_ns);
-      return html`<button type="button" class=${`timeline-mark ${action.by ? "by-chance" : ""}`} key=${`a${index}`} aria-label=${words} title=${words} tabindex="-1"
-        style=${at(action)} onClick=${() => desk.seek(action.at_ns)}></button>`;
+  return html`<div class="timeline-marks" ref=${row}>
+    ${actions.map((group, index) => {
+      const words = listed(group, (action) => actionAt(desk.system, action, desk.duration_ns));
+      return html`<button type="button" class=${`timeline-mark ${group.every(({ by }) => by) ? "by-chance" : ""} ${group.length > 1 ? "several" : ""}`} key=${`a${index}`}
+        aria-label=${words} title=${words} tabindex="-1" style=${at(group[0])} onClick=${() => desk.seek(group[0].at_ns)}></button>`;
     })}
-    ${flags.map((flag, index) => html`<a class="timeline-flag" key=${`f${index}`} href=${desk.linkTo(flag.at_ns, { why: flag.event })}
-      aria-label=${t("Violated at {time}: {words}", { time: moment(flag.at_ns, desk.duration_ns), words: flag.words })} title=${flag.words} style=${at(flag)} onClick=${(event) => lead(event, desk, flag)}></a>`)}
-    <${HistoryFlags} desk=${desk} run=${run} at=${at} seen=${seen} />
+    ${flags.map(([flag, ...others], index) => html`<a class="timeline-flag" key=${`f${index}`} href=${desk.linkTo(flag.at_ns, { why: flag.event })}
+      aria-label=${t("Violated at {time}: {words}", { time: moment(flag.at_ns, desk.duration_ns), words: flag.words })} title=${listed([flag, ...others], ({ words }) => words)}
+      style=${at(flag)} onClick=${(event) => lead(event, desk, flag)}></a>`)}
+    <${HistoryFlags} desk=${desk} run=${run} at=${at} apart=${apart} />
   </div>`;
 }
 
+/** The visible markers in groups, by time. A group is drawn at its first marker, at least `gap` (a share of the span) after the previous one. */
+function clustered(markers, span, gap) {
+  const groups = [];
+  for (const marker of markers.filter(({ at_ns }) => at_ns >= span.from_ns && at_ns <= span.until_ns).sort((a, b) => a.at_ns - b.at_ns)) {
+    const last = groups.at(-1);
+    if (last && shareOf(span, marker.at_ns) - shareOf(span, last[0].at_ns) < gap) last.push(marker);
+    else groups.push([marker]);
+  }
+  return groups;
+}
+
+/** A line for each of the first markers of a group. */
+function listed(group, describe) {
+  const more = group.length - NAMED_AT_MOST;
+  return [...group.slice(0, NAMED_AT_MOST).map(describe), ...(more > 0 ? [t("and {count} more", { count: number(more) })] : [])].join("\n");
+}
+
 /** What went wrong with what the clients saw: pennants that open the history where it shows. One of them is reached by Tab, the others by arrows. */
-function HistoryFlags({ desk, run, at, seen }) {
+function HistoryFlags({ desk, run, at, apart }) {
   const { anomalies } = desk.kernel;
-  const flags = thinned(((anomalies && run.summary?.flags) || []).filter(seen), Math.floor(innerWidth / FLAG_PX));
+  const flags = apart((anomalies && run.summary?.flags) || [], APART_PX.pennant).map(([first]) => first);
   const walk = (event) => {
     const step = { ArrowRight: "nextElementSibling", ArrowLeft: "previousElementSibling" }[event.key];
     if (!step) return;
@@ -82,12 +102,6 @@ function HistoryFlags({ desk, run, at, seen }) {
     return html`<a class="timeline-flag of-history" key=${index} href=${desk.linkTo(flag.at_ns, { flag: flag.operation })} tabindex=${index === 0 ? "0" : "-1"}
       aria-label=${words} title=${words} style=${at(flag)} onClick=${(event) => leadToHistory(event, desk, flag)}></a>`;
   })}</div>`;
-}
-
-/** At most so many of them, evenly. */
-function thinned(all, most) {
-  const kept = Math.min(all.length, most);
-  return Array.from({ length: kept }, (ignored, place) => all[Math.floor((place * all.length) / kept)]);
 }
 
 function leadToHistory(event, desk, flag) {
@@ -185,25 +199,26 @@ function draw(canvas, [width, height], lanes, theme, desk) {
   const context = sizeCanvas(canvas, width, height);
   const x = (t_ns) => Math.max(-BESIDE, Math.min(width + BESIDE, shareOf(span, t_ns) * width));
   const foot = height - FOOT;
-  drawReceived(context, lanes, x, foot, width, theme);
+  const { band, top } = height < LOW_BELOW_PX ? LOW : TALL;
+  drawReceived(context, lanes, x, [top, foot], width, theme);
   context.save();
   clipToReceived(context, lanes, x, height);
-  drawKey(context, lanes, x, [TOP, foot], theme, desk);
-  drawFailed(context, lanes, foot, width, theme, desk);
-  drawBands(context, lanes, x, foot, theme, kernel);
+  drawKey(context, lanes, x, [top, foot], theme, desk);
+  drawFailed(context, lanes, [top, foot], width, theme, desk);
+  drawBands(context, lanes, x, [top, foot], band, theme, kernel);
   context.restore();
   drawScale(context, x, foot, width, theme, span, duration_ns);
   const { branch_at_ns: branch } = lanes[0].run;
   if (branch !== null && branch !== undefined) drawBranch(context, x(branch), foot, theme);
 }
 
-function drawReceived(context, lanes, x, foot, width, theme) {
+function drawReceived(context, lanes, x, [top, foot], width, theme) {
   context.fillStyle = theme.sunken;
-  roundRect(context, 0, TOP, width, foot - TOP, 4);
+  roundRect(context, 0, top, width, foot - top, 4);
   context.fill();
-  hatch(context, { x: 0, y: TOP, width, height: foot - TOP }, theme.line, 8);
+  hatch(context, { x: 0, y: top, width, height: foot - top }, theme.line, 8);
   context.fillStyle = theme.surface;
-  for (const [from, until] of lanes[0].store.ranges()) context.fillRect(x(from), TOP, x(until) - x(from), foot - TOP);
+  for (const [from, until] of lanes[0].store.ranges()) context.fillRect(x(from), top, x(until) - x(from), foot - top);
 }
 
 /** Curves and bands would otherwise bridge the segments that have not arrived. */
@@ -214,13 +229,13 @@ function clipToReceived(context, lanes, x, height) {
 }
 
 /** What failed in all lanes, as red bars: as high as its share of the most that was ever sent. */
-function drawFailed(context, lanes, foot, width, theme, { kernel: { density }, duration_ns, span }) {
+function drawFailed(context, lanes, [top, foot], width, theme, { kernel: { density }, duration_ns, span }) {
   const { from_ns, until_ns } = span.peek();
   const closer = duration_ns / (until_ns - from_ns);
   const bins = Math.round(Math.max(40, Math.floor(width / 3)) * closer);
   const found = lanes.map(({ store }) => density(store, bins));
   const most = found[0].sent.reduce((larger, count) => Math.max(larger, count), 1e-9);
-  const room = foot - TOP - 3;
+  const room = foot - top - 3;
   const step = (width * closer) / bins;
   const before = from_ns / duration_ns * bins;
   context.fillStyle = theme.failed;
@@ -231,11 +246,11 @@ function drawFailed(context, lanes, foot, width, theme, { kernel: { density }, d
   }
 }
 
-function drawBands(context, lanes, x, foot, theme, kernel) {
+function drawBands(context, lanes, x, [top, foot], height, theme, kernel) {
   const colours = kernel.bandColours(theme);
   for (const band of packBands(kernel.bands(lanes[0].store), BAND_ROWS)) {
-    const y = band.row * (BAND + 1);
-    const box = { x: x(band.from_ns), y, width: Math.max(2, x(band.until_ns) - x(band.from_ns)), height: BAND };
+    const y = band.row * (height + 1);
+    const box = { x: x(band.from_ns), y, width: Math.max(2, x(band.until_ns) - x(band.from_ns)), height };
     context.fillStyle = colours[band.kind];
     if (HATCHED[band.kind]) {
       hatch(context, box, colours[band.kind], HATCHED[band.kind]);
@@ -246,7 +261,7 @@ function drawBands(context, lanes, x, foot, theme, kernel) {
       context.fill();
     }
     context.globalAlpha = band.kind === "cut" || band.kind === "link" ? 0.03 : 0.07; // a cut may last for the whole run
-    context.fillRect(box.x, TOP, box.width, foot - TOP);
+    context.fillRect(box.x, top, box.width, foot - top);
     context.globalAlpha = 1;
   }
 }
