@@ -46,7 +46,7 @@ class CourseClass(Owned):
 
     class Meta(Owned.Meta):
         ordering = ["-created"]
-        verbose_name = _("class")
+        verbose_name = _("student class")
         verbose_name_plural = _("classes")
 
     def __str__(self) -> str:

@@ -62,7 +62,7 @@ class Migration(migrations.Migration):
                 ('owner', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.CASCADE, to=settings.AUTH_USER_MODEL, verbose_name='owner')),
             ],
             options={
-                'verbose_name': 'class',
+                'verbose_name': 'student class',
                 'verbose_name_plural': 'classes',
                 'ordering': ['-created'],
                 'abstract': False,

@@ -34,7 +34,7 @@ class ChaptersWidget(forms.Widget):
 class CourseForm(forms.ModelForm):
     """A course. `site_default` is not a model field, whose constraint would reject a second default instead of replacing the first."""
 
-    chapters = forms.Field(label=__("chapters"), widget=ChaptersWidget, required=False, initial=service.builtin_chapters)
+    chapters = forms.Field(label=__("chapters"), widget=ChaptersWidget, required=False)
     site_default = forms.BooleanField(label=__("site default"), required=False)
 
     class Meta:
@@ -42,9 +42,9 @@ class CourseForm(forms.ModelForm):
         fields = ("title", "chapters")
 
     def __init__(self, *args: object, **more: object) -> None:
-        """Show whether the course is the default."""
+        """Start with the stored course, or with the built-in one."""
         super().__init__(*args, **more)
-        self.initial["site_default"] = self.instance.is_default
+        self.initial |= {"chapters": self.instance.chapters or service.builtin_chapters(), "site_default": self.instance.is_default}
 
     def clean_chapters(self) -> list[ChapterEntry]:
         """The chapters, if they are valid."""
@@ -56,10 +56,9 @@ class CourseForm(forms.ModelForm):
         return chapters
 
     def rows(self) -> list[dict[str, object]]:
-        """The editor's rows: the selected chapters in order, then the others. A viewer's form has no fields."""
-        entries = self["chapters"].value() if "chapters" in self.fields else self.instance.chapters
+        """The editor's rows: the selected chapters in order, then the others."""
         builtin = {entry["key"]: entry["concepts"] for entry in service.builtin_chapters()}
-        selected = {entry["key"]: entry["concepts"] for entry in entries if entry["key"] in builtin}
+        selected = {entry["key"]: entry["concepts"] for entry in self["chapters"].value() if entry["key"] in builtin}
         return [{"key": key, "title": titles.chapter_title(key), "selected": key in selected,
                  "concepts": _concept_rows(key, selected.get(key, builtin[key]), builtin[key])} for key in selected | builtin]
 
@@ -85,7 +84,7 @@ class CourseAdmin(admin.ModelAdmin):
         """The number of chapters."""
         return len(course.chapters)
 
-    @admin.display(description=__("class"))
+    @admin.display(description=__("classes"))
     def assign(self, course: Course) -> str:
         """A link that creates a class for the course."""
         return format_html('<a href="{}?course={}">{}</a>', reverse("class-new"), course.pk, _("Assign to a class"))
