@@ -19,10 +19,11 @@ class DisplayLog:
 
     def put(self, at_ns: int, key: str, value: Value | None) -> None:
         """Set the value of `key` from `at_ns` on. None removes the key."""
+        previous = self._latest.pop(key, None)  # keeps the entries in order of time
         if value is not None:
             self._latest[key] = {"at_ns": at_ns, "key": key, "value": value}
             self._rows.append(self._latest[key])
-        elif self._latest.pop(key, None) is not None:
+        elif previous is not None:
             self._rows.append({"at_ns": at_ns, "key": key, "value": None})
 
     def clear(self, at_ns: int) -> None:

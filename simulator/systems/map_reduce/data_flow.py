@@ -2,6 +2,7 @@
 
 | Key | Value |
 |---|---|
+| job | the kind and size of the job |
 | input/SPLIT | the start of the split, and its number of records |
 | crash/SPLIT | the record on which the map function crashed |
 | map/SPLIT | the most frequent keys of the map output, and the size of each partition |
@@ -16,6 +17,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from heapq import nsmallest
+from math import inf
 from typing import TYPE_CHECKING
 
 from simulator.engine.cluster import Cluster
@@ -42,6 +44,8 @@ class KeySample:
     """The most frequent keys of the partitions added so far. Each partition is read once."""
 
     config: Config
+    preferred: dict[str, int] = field(default_factory=dict)
+    """Among equally frequent keys, those with the lowest number here come first."""
     added: dict[PartitionKey, None] = field(default_factory=dict)
     values: dict[str, list[object]] = field(default_factory=dict)
     weights: dict[str, float] = field(default_factory=dict)
@@ -54,7 +58,7 @@ class KeySample:
             self.values.setdefault(key, []).append(value)
             self.weights[key] = self.weights.get(key, 0) + weight(self.config, value)
             candidates[key] = None
-        self.top = nsmallest(SAMPLED_KEYS, candidates, key=lambda key: (-self.weights[key], key))
+        self.top = nsmallest(SAMPLED_KEYS, candidates, key=lambda key: (-self.weights[key], self.preferred.get(key, inf), key))
         return self
 
     def groups(self) -> list[Value]:
@@ -68,8 +72,11 @@ def begin_job(cluster: Cluster, job: int) -> None:
     config: Config = cluster.options
     if cluster.telling.trace is None or config.input.name == "sizes" or config.splits > MAX_SPLITS or config.reducers > MAX_REDUCERS:
         return
+    if cluster.ghost.get("sampled_job") == job:
+        return
     cluster.ghost["sampled_job"], cluster.ghost["key_samples"] = job, {}
     cluster.telling.display.clear(cluster.now_ns)
+    _put(cluster, "job", {"job": config.job, "combiner": config.combiner, "splits": config.splits, "reducers": config.reducers})
     for split in range(config.splits):
         records = plan(cluster).records(split)
         text = short_key(" ".join(record.text for record in records[:SAMPLED_RECORDS]))
@@ -85,7 +92,7 @@ def record_map(worker: Worker, attempt: TaskAttempt) -> None:
         _put(worker.cluster, f"crash/{attempt.number}", {"record": attempt.crash, "text": short_key(text)})
         return
     partitions = attempt.mapped.partitions or ()
-    groups = KeySample(worker.options).add(pair for partition in partitions for pair in partition)
+    groups = KeySample(worker.options, _first_keys(worker, attempt.number)).add(pair for partition in partitions for pair in partition)
     reducers = {key: part for part, partition in enumerate(partitions) for key, _value in partition}
     _put(worker.cluster, f"map/{attempt.number}", {
         "sizes": [len(partition) for partition in partitions], "keys": len(groups.values), "skipped": list(attempt.skip),
@@ -129,6 +136,13 @@ def record_output(cluster: Cluster, part: int, pairs: tuple[Pair, ...]) -> None:
     """Sample an output file."""
     if "sampled_job" in cluster.ghost:
         _put(cluster, f"output/{part}", describe(plan(cluster), {part: pairs}, SAMPLED_KEYS))
+
+
+def _first_keys(worker: Worker, split: int) -> dict[str, int]:
+    """The keys at the start of a split, numbered in order, so that a reader can find them in its text."""
+    job_plan = plan(worker.cluster)
+    keys = (key for record in job_plan.records(split)[:SAMPLED_RECORDS] for key, _value in job_plan.job.map(record, worker.options.key))
+    return {key: nth for nth, key in enumerate(dict.fromkeys(keys))}
 
 
 def _is_sampled(worker: Worker) -> bool:

@@ -50,6 +50,7 @@ class FileSystem(Node[Config]):
         """Initialise the fields from the stored data."""
         if not hasattr(self, "store"):
             self.store = Files()
+            data_flow.begin_job(self.cluster, 1)
         self.epoch = self.store.epoch
         self.changed: tuple[int, str, int] | None = None
         self._update_view()

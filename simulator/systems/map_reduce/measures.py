@@ -135,7 +135,9 @@ def tracked_key_rows(world: World[Config]) -> list[Row]:
 def job_output(world: World[Config]) -> dict[str, object] | None:
     """The committed output of the latest job; None if the input has no records."""
     job_plan, files = plan(world), world.of(FileSystem)[0].store.output
-    return {"files": len(files), **describe(job_plan, files, MAX_RECORDS)} if job_plan.has_records else None
+    if not job_plan.has_records:
+        return None
+    return {"job": world.options.job, "reducers": world.options.reducers, "files": len(files), **describe(job_plan, files, MAX_RECORDS)}
 
 
 def metrics(world: World[Config]) -> list[Row]:

@@ -1,64 +1,87 @@
-// Layout of the Gantt chart: one row per worker, with the masters and the client beside or above them.
+// Layout of the MapReduce picture: the data flow, the Gantt chart with a row per worker, and a strip for the other nodes.
 
-import { way } from "../../layouts/ways.js";
-
-const ROW = { least: 15, most: 88 };
-const HEAD = 24; // px for the time axis
-const FOOT = 24; // px for the legend
+const ROW = { least: 11, comfortable: 17, most: 72 };
+const MARGIN = 8;
+const STRIP = 22;
+const CHANNEL = 14; // px below the strip, in which messages travel
+const GUTTER = 22; // the same to the left of the workers
+const AXIS = 20;
+const FLOW_LEAST = 96;
 const STEPS = 24;
-const CAREFUL_UP_TO = 24; // with more nodes, paths no longer avoid the boxes in between
 
-/** {boxes: one per node, rows: Map from a worker's index to {y, height}, chart: {x, y, width, height}}; null if the workers do not fit. */
-export function arrangeGantt(nodes, width, height) {
-  const tall = width < 620;
+/** {boxes: one per node, rows: Map from a worker's index to {y, height}, chart, flow, strip: {x, y, width, height}, trunk: {x, y}, the
+ *  corner of the wire that connects all nodes}; null if the workers do not fit. `flow` is null unless it is wanted and has room. */
+export function arrangeGantt(nodes, width, height, withFlow = false) {
   const workers = places(nodes, (role) => role === "worker");
-  const others = places(nodes, (role) => role !== "worker");
-  const top = tall ? 12 + Math.ceil(others.length / 2) * 40 + 14 : 0;
-  const room = height - top - HEAD - FOOT;
-  const row = Math.min(ROW.most, room / Math.max(1, workers.length));
+  const { flow, strip, gantt } = regions(width, height, workers.length, withFlow);
+  const row = Math.min(ROW.most, (gantt.height - AXIS) / workers.length);
   if (!workers.length || row < ROW.least) return null;
-  const label = tall ? 44 : Math.min(124, Math.max(84, width * 0.1));
-  const left = tall ? 34 : 16 + Math.min(172, width * 0.16) + Math.min(110, width * 0.09);
-  const begin = top + HEAD + (room - row * workers.length) / 2;
+  const label = (gantt.width > 420 ? 112 : row >= 28 && gantt.width > 300 ? 90 : 72) + (workers.length > 10 ? 7 : 0);
+  const top = gantt.y + AXIS + (gantt.height - AXIS - row * workers.length) / 2;
   const boxes = [];
   const rows = new Map();
   workers.forEach((place, nth) => {
-    const gap = row > 30 ? 5 : 2;
-    const box = { x: left, y: begin + nth * row + gap / 2, width: label, height: row - gap };
-    boxes[place] = box;
-    rows.set(place, { y: box.y, height: box.height });
+    const gap = row > 34 ? 5 : row > 14 ? 2 : 0;
+    boxes[place] = { x: gantt.x + GUTTER, y: top + nth * row + gap / 2, width: label, height: row - gap };
+    rows.set(place, { y: boxes[place].y, height: row - gap });
   });
-  placeOthers(boxes, others, { tall, width, top: begin, height: row * workers.length });
-  const x = left + label + 10;
-  return { boxes, rows, chart: { x, y: begin, width: width - x - (tall ? 8 : 18), height: row * workers.length } };
+  placeOthers(boxes, nodes, strip);
+  const x = gantt.x + GUTTER + label + 5;
+  const chart = { x, y: top, width: gantt.x + gantt.width - x, height: row * workers.length };
+  return { boxes, rows, chart, flow, strip, trunk: { x: gantt.x + GUTTER / 2 - 1, y: strip.y + STRIP + CHANNEL / 2 } };
+}
+
+/** The data flow is to the left of the chart in a wide picture, and above it otherwise. */
+function regions(width, height, workers, withFlow) {
+  const whole = { x: MARGIN, width: width - 2 * MARGIN };
+  const below = (y) => ({ strip: { ...whole, y, height: STRIP }, gantt: { ...whole, y: y + STRIP + CHANNEL, height: height - y - STRIP - CHANNEL } });
+  const alone = { ...below(MARGIN), flow: null };
+  if (!withFlow) return alone;
+  if (width >= 600 && width > 1.4 * height) {
+    const chartWidth = Math.max(236, width * 0.35);
+    const gantt = { ...alone.gantt, x: width - MARGIN - chartWidth, width: chartWidth };
+    return { strip: alone.strip, gantt, flow: { ...alone.gantt, width: gantt.x - MARGIN - 4 } };
+  }
+  const needed = (row) => STRIP + CHANNEL + AXIS + workers * row;
+  const chartHeight = Math.max(needed(ROW.least + 1), Math.min(needed(2 * ROW.comfortable), height * 0.43));
+  const flow = { ...whole, y: MARGIN, height: height - chartHeight - MARGIN - 6 };
+  return flow.height < FLOW_LEAST ? alone : { ...below(height - chartHeight), flow };
 }
 
 function places(nodes, suits) {
   return nodes.flatMap(({ role }, index) => (suits(role) ? [index] : []));
 }
 
-/** Places the other nodes beside the workers, or above them in a narrow picture. */
-function placeOthers(boxes, others, { tall, width, top, height }) {
-  const each = Math.min(96, Math.max(40, height / others.length - 12));
-  const gap = others.length > 1 ? Math.min(34, (height - each * others.length) / (others.length - 1)) : 0;
-  const first = top + (height - each * others.length - gap * (others.length - 1)) / 2;
+/** The client, the masters and the file system, at the right end of the strip. Longer names get more room. */
+function placeOthers(boxes, nodes, strip) {
+  const others = places(nodes, (role) => role !== "worker");
+  const weights = others.map((place) => (nodes[place].role === "file_system" ? 1.4 : 1));
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const unit = Math.min(200, (strip.width + 4) / total);
+  let x = strip.x + strip.width + 4 - unit * total;
   others.forEach((place, nth) => {
-    boxes[place] = tall
-      ? { x: 10 + (nth % 2) * ((width - 14) / 2), y: 10 + Math.floor(nth / 2) * 40, width: (width - 26) / 2, height: 34 }
-      : { x: 16, y: first + nth * (each + gap), width: Math.min(172, width * 0.16), height: each };
+    boxes[place] = { x, y: strip.y, width: unit * weights[nth] - 4, height: strip.height };
+    x += unit * weights[nth];
   });
 }
 
-/** The path of a message between the nodes a < b. Between workers it is an arc beside them that widens with their distance. */
-export function ganttWay({ boxes, rows }, a, b, area) {
-  if (!rows.has(a) || !rows.has(b)) return way(boxes, a, b, boxes.length <= CAREFUL_UP_TO ? area : null);
-  const [from, to] = [boxes[a], boxes[b]];
-  const [y0, y1] = [from.y + from.height / 2, to.y + to.height / 2];
-  const depth = Math.min(from.x - 8, 16 + Math.abs(y1 - y0) * 0.28);
-  const points = new Float32Array(2 * (STEPS + 1));
-  for (let step = 0; step <= STEPS; step += 1) {
-    const share = step / STEPS;
-    points.set([from.x - depth * Math.sin(Math.PI * share), y0 + (y1 - y0) * share], 2 * step);
-  }
-  return { a, b, points };
+/** The points from a node to the trunk. */
+export function stubOf({ boxes, rows, trunk }, place) {
+  const { x, y, width, height } = boxes[place];
+  return rows.has(place) ? [[x, y + height / 2], [trunk.x, y + height / 2]] : [[x + width / 2, y + height], [x + width / 2, trunk.y]];
+}
+
+/** The path of a message between the nodes a < b. It follows the trunk, so it never crosses text. */
+export function ganttWay(plan, a, b) {
+  const corner = plan.rows.has(a) === plan.rows.has(b) ? [] : [[plan.trunk.x, plan.trunk.y]];
+  const corners = [...stubOf(plan, a), ...corner, ...stubOf(plan, b).reverse()];
+  const lengths = corners.slice(1).map(([x, y], leg) => Math.hypot(x - corners[leg][0], y - corners[leg][1]));
+  const total = lengths.reduce((sum, length) => sum + length, 0) || 1;
+  const steps = lengths.map((length) => 1 + Math.floor(((STEPS - lengths.length) * length) / total));
+  steps[1] += STEPS - steps.reduce((sum, count) => sum + count, 0);
+  const points = steps.flatMap((count, leg) => {
+    const [[x0, y0], [x1, y1]] = [corners[leg], corners[leg + 1]];
+    return Array.from({ length: count }, (_, step) => [x0 + ((x1 - x0) * step) / count, y0 + ((y1 - y0) * step) / count]).flat();
+  });
+  return { a, b, points: Float32Array.from([...points, ...corners.at(-1)]) };
 }

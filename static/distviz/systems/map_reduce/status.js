@@ -4,32 +4,29 @@ import { number, span } from "../../lib/format.js";
 import { DEGRADED, HEALTHY, OUTAGE, byLane, cause, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { clusterFrame } from "../../trace/cluster.js";
-import { endedOf, masterOf, parseAttempt, runningOf } from "./tasks.js";
+import { endedOf, masterOf, parseAttempt, runningOf, stragglersOf } from "./tasks.js";
 
 /** Tasks are assigned on heartbeats, so all workers may be idle for a few seconds. */
 const IDLE_NS = 10e9;
 
-/** `findings` for stage/adapters.js. `stragglersOf(ended, running, t_ns)`: the attempts that the picture marks as stragglers. A job is
- *  one long operation, so the usual progress check does not apply. */
-export function jobFindings(stragglersOf) {
-  return ({ frame: { t_ns, nodes, gauges }, faults }) => {
-    const master = masterOf(nodes);
-    const { phase, active, maps, reduces } = master.fields;
-    const outcome = nodes.find(({ role }) => role === "client")?.fields.outcome;
-    const ended = endedOf(nodes);
-    const failed = ended.filter(({ how }) => how === "failed").length;
-    const failures = failed > 0 && finding(DEGRADED, tn("{count} task attempt has failed", "{count} task attempts have failed", failed, { count: number(failed) }));
-    if (phase === "failed" || (!phase && outcome === "failed")) return [finding(OUTAGE, t("the master has aborted the job"), { label: t("Job failed") }), failures, ...faults];
-    if (phase === "done" || (!phase && outcome === "done")) return [...faults, finding(HEALTHY, t("the job is done"))];
-    if (master.state !== "up" || (!active && master.fields.epoch > 0)) return [finding(OUTAGE, t("no master is active")), ...faults];
-    const over = new Set(ended.map(({ attempt }) => attempt));
-    const running = runningOf(nodes).filter(({ state, attempt }) => state === "up" && !over.has(attempt));
-    const progress = { maps: number(maps), reduces: number(reduces), mapped: number(gauges.maps_done), reduced: number(gauges.reduces_done) };
-    return [
-      stall(nodes, phase, running, ended, t_ns), straggler(running, stragglersOf(ended, running, t_ns)), failures, ...workerFaults(nodes), ...faults,
-      finding(HEALTHY, phase && gauges.maps_done >= 0 ? t("{mapped} of {maps} map tasks and {reduced} of {reduces} reduce tasks are done", progress) : t("the job has not started yet")),
-    ];
-  };
+/** `findings` for stage/adapters.js. A job is one long operation, so the usual progress check does not apply. */
+export function findings({ frame: { t_ns, nodes, gauges }, faults }) {
+  const master = masterOf(nodes);
+  const { phase, active, maps, reduces } = master.fields;
+  const outcome = nodes.find(({ role }) => role === "client")?.fields.outcome;
+  const ended = endedOf(nodes);
+  const failed = ended.filter(({ how }) => how === "failed").length;
+  const failures = failed > 0 && finding(DEGRADED, tn("{count} task attempt has failed", "{count} task attempts have failed", failed, { count: number(failed) }));
+  if (phase === "failed" || (!phase && outcome === "failed")) return [finding(OUTAGE, t("the master has aborted the job"), { label: t("Job failed") }), failures, ...faults];
+  if (phase === "done" || (!phase && outcome === "done")) return [...faults, finding(HEALTHY, t("the job is done"))];
+  if (master.state !== "up" || (!active && master.fields.epoch > 0)) return [finding(OUTAGE, t("no master is active")), ...faults];
+  const over = new Set(ended.map(({ attempt }) => attempt));
+  const running = runningOf(nodes).filter(({ state, attempt }) => state === "up" && !over.has(attempt));
+  const progress = { maps: number(maps), reduces: number(reduces), mapped: number(gauges.maps_done), reduced: number(gauges.reduces_done) };
+  return [
+    stall(nodes, phase, running, ended, t_ns), straggler(running, stragglersOf(ended, running, t_ns)), failures, ...workerFaults(nodes), ...faults,
+    finding(HEALTHY, phase && gauges.maps_done >= 0 ? t("{mapped} of {maps} map tasks and {reduced} of {reduces} reduce tasks are done", progress) : t("the job has not started yet")),
+  ];
 }
 
 /** See stage/adapters.js. */

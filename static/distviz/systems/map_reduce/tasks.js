@@ -58,3 +58,19 @@ export function linesOf(attempts) {
   }
   return { lines, most };
 }
+
+const STRAGGLER_FACTOR = 1.5;
+
+/** The attempts that take, or will take, much longer than the completed ones of their kind. */
+export function stragglersOf(ended, running, t_ns) {
+  const late = new Set();
+  for (const kind of ["map", "reduce"]) {
+    const took = ended.filter(({ how, attempt }) => how === "done" && parseAttempt(attempt).kind === kind).map(({ since_ns: since, until_ns: until }) => until - since);
+    if (!took.length) continue;
+    const mean = took.reduce((sum, duration) => sum + duration, 0) / took.length;
+    for (const { attempt, since_ns: since, until_ns: until, phase } of running) {
+      if (parseAttempt(attempt).kind === kind && phase !== "copy" && Math.max(t_ns, until) - since > STRAGGLER_FACTOR * mean) late.add(attempt);
+    }
+  }
+  return late;
+}

@@ -1,0 +1,60 @@
+// The legend entries of the MapReduce picture, for the marks that are visible.
+
+import { t } from "../../lib/text.js";
+import { cross, hatch } from "../../marks/badge.js";
+import { markEntry, swatch } from "../../marks/legend_entries.js";
+import { TEXT_FROM } from "./flow_layout.js";
+import { reducerColour } from "./labels.js";
+import { parseAttempt } from "./tasks.js";
+
+const entry = (words, draw) => ({ key: words, words, draw });
+
+function reducerColours(y0, height) {
+  return (context, x, y, theme) => [0, 1, 2].forEach((part) => {
+    context.fillStyle = reducerColour(theme, part);
+    context.fillRect(x - 6 + 4 * part, y + y0, 4, height);
+  });
+}
+
+function curve(context, x, y, theme) {
+  Object.assign(context, { strokeStyle: reducerColour(theme, 0), lineWidth: 1.5 });
+  context.beginPath();
+  context.moveTo(x - 6, y + 4);
+  context.bezierCurveTo(x, y + 4, x, y - 4, x + 6, y - 4);
+  context.stroke();
+}
+
+/** The marks of the data flow; see flow_state.js. */
+export function flowEntries({ maps, reducers, failures }, layout) {
+  const fetched = reducers.some(({ input }) => input?.records);
+  return [
+    failures.length > 0 && { ...markEntry("cut"), key: "unfetched", words: t("failed fetch") },
+    maps.some(({ hasOutput }) => hasOutput) && entry(t("key: value (+n more keys)"), swatch((theme) => `${reducerColour(theme, 0)}44`)),
+    [...layout.maps, ...layout.reducers].some(({ height }) => height < TEXT_FROM) && entry(t("thin bar: one task")),
+    fetched && entry(t("fetched partition"), curve),
+    fetched && entry(t("records received"), reducerColours(1, 4)),
+  ];
+}
+
+/** The marks of the Gantt chart. `ended` attempts have `gone` if their output is lost; `ills`: the faults of all nodes. */
+export function ganttEntries({ ended, running, late }, ills) {
+  const some = (how) => ended.some((attempt) => attempt.how === how);
+  return [
+    entry(t("m: map task"), swatch((theme) => theme.hues[0])),
+    entry(t("r: reduce task, a colour each"), reducerColours(-5, 10)),
+    late.size > 0 && entry(t("straggler"), swatch((theme) => theme.unknown)),
+    ...ills.map(markEntry),
+    some("failed") && entry(t("failed attempt"), (context, x, y, theme) => cross(context, x, y, 4, theme.failed)),
+    ended.some(({ gone }) => gone) && entry(t("output lost"), swatch(null, (theme) => theme.failed, [3, 2])),
+    (some("killed") || some("lost") || running.some(({ state }) => state !== "up")) && entry(t("killed or lost"), swatch((theme) => `${theme.stopped}66`)),
+    running.some(({ phase }) => phase === "copy" || phase === "read")
+      && entry(t("fetching input"), (context, x, y, theme) => hatch(context, { x: x - 6, y: y - 5, width: 12, height: 10 }, theme.ink2, 4)),
+    running.some(({ state, until_ns }) => state === "up" && until_ns > 0) && entry(t("estimated time left"), swatch(null, (theme) => theme.ink3, [3, 2])),
+    [...ended, ...running].some(({ attempt }) => parseAttempt(attempt).nth > 0) && entry(t("(2): second attempt")),
+  ];
+}
+
+/** The marks of a cluster that is too large for rows. */
+export function squareEntries() {
+  return [entry(t("worker running a map task"), swatch((theme) => theme.hues[0])), entry(t("worker running a reduce task"), swatch((theme) => theme.hues[2]))];
+}
