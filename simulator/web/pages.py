@@ -110,7 +110,6 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
-from simulator.runs.gallery.search_index import tag_titles
 from simulator.runs.runs.reworded import reworded_sentences
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
 from simulator.runs.owners.owner_keys import LOCAL
@@ -120,10 +119,12 @@ from simulator.runs.told import in_language, told_each
 from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json
+from simulator.web.concept_links import with_concepts
 from simulator.web.context import describe
 from simulator.web.course import next_step
 from simulator.web.experiments import presentation as experiment_presentation
 from simulator.web.page import page, start_ns
+from simulator.web.runs.beats import stage_beats
 from simulator.web.runs.comparison_lanes import LANES_AT_MOST, proposed, trial
 from simulator.web.sharing.reach import on_loopback
 from simulator.web.sheet import actions, parameters
@@ -153,7 +154,7 @@ def scenario(request: HttpRequest, key: str):
     card = shown.whole_card(row, who)
     system = shown.system(card["system"])
     return render(request, "scenario.html", {
-        "scenario": card, "system": system, "tags": tag_titles(card["document"].get("concepts", [])),
+        "scenario": card, "system": system, "tags": card["document"].get("concepts", []),
         "page_data": data_of(request, scenario=card, system=system, recordings=_recordings(who)),
     })
 
@@ -244,11 +245,11 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
     return render(request, "stage.html", {
         "title": (together or lanes[0])["title"], "runs": lanes, "editable": editable,
         "drawn": editable and scenario is None and system_file(lanes[0]["system"], "workbench.js"),
-        "page_data": data_of(
+        "page_data": with_concepts(rows[0], data_of(
             request, runs=lanes, comparison=together, system=system, trial=None if comparison else trial(rows[0], system, who),
             loopback=on_loopback(request), system_module=system_module(lanes[0]["system"], editable), t_ns=t_ns, first=[shown.first_segment(row, t_ns or 0) for row in rows],
             challenge=challenge, reworded=reworded_sentences(lanes[0]["system"]), **next_step.stage_data(request, scenario, who),
-            scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else shown.told_by(rows[0], who), beats=[] if comparison or lanes[0]["outdated"] else service.redact(shown.story(rows[0]), rows[0], who)),
+            scenario=next(iter(shown.cards([scenario] if scenario else [], who)), None) if known else shown.told_by(rows[0], who), beats=[] if any(lane["outdated"] for lane in lanes) else stage_beats(list(rows), comparison, who))),
     })
 
 

@@ -9,6 +9,7 @@ from simulator.runs.models import Comparison, Run
 from simulator.runs.runs.reworded import reworded_sentences
 from simulator.web import shown
 from simulator.web.context import STRANGER
+from simulator.web.runs.beats import stage_beats
 from simulator.web.system_modules import system_module
 from simulator.web.words import in_language
 
@@ -34,7 +35,7 @@ def data(item: Run | Comparison, lanes: Sequence[Run]) -> dict[str, Any]:
         "system": system and {name: value for name, value in system.items() if name not in UNSEEN},
         "reworded": reworded_sentences(runs[0]["system"]),
         "system_module": system_module(runs[0]["system"]), "scenario": shown.told_by(lanes[0], ANONYMOUS),
-        "beats": [] if comparison or runs[0]["outdated"] else service.redact(shown.story(lanes[0]), lanes[0], ANONYMOUS),
+        "beats": [] if any(run["outdated"] for run in runs) else stage_beats(lanes, item if isinstance(item, Comparison) else None, ANONYMOUS),
     }
 
 

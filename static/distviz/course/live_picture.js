@@ -19,6 +19,7 @@ export function LivePicture({ prediction, acting, pictures, load }) {
       ${state !== "ready" && html`<div class="live-waiting" role="status">${state === "loading" ? t("Simulating…")
         : html`<p>${state}</p><button type="button" class="button" onClick=${load}>${t("Try again")}</button>`}</div>`}
     </div>
+    ${desk.kernel.Legend && html`<${desk.kernel.Legend} />`}
     <${Scrubber} prediction=${prediction} />`;
 }
 

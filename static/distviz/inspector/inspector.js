@@ -5,6 +5,7 @@ import { computed, html, useMemo } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { Changed } from "../results/changed.js";
+import { ScenarioConcepts } from "../stage/concepts.js";
 
 const CALM_MS = 160;
 
@@ -21,6 +22,9 @@ export function Inspector({ desk, open }) {
   const version = useCalm(arrived, CALM_MS).value;
   if (!open.value) return null;
   const title = desk.kernel.titleOf(desk, selection ?? {});
+  const many = desk.lanes.value.length > 1;
+  const changed = (!selection || isHit(desk, selection)) && html`<${Changed} lanes=${desk.lanes.value} most=${many ? 3 : 6} />`;
+  const changeLast = many && !selection; // a table for each lane would push the lanes' counters out of view
   return html`<aside class="inspector" aria-label=${t("Inspector")}>
     <header class="inspector-head">
       <h2>${title}</h2>
@@ -28,7 +32,9 @@ export function Inspector({ desk, open }) {
       <button type="button" class="button quiet icon small" aria-label=${t("Hide the inspector")} onClick=${() => (open.value = false)}>${icon("close")}</button>
     </header>
     <div class="inspector-body" tabindex="0" role="group" aria-label=${title}>
-      ${(!selection || isHit(desk, selection)) && html`<${Changed} lanes=${desk.lanes.value} most=${desk.lanes.value.length > 1 ? 3 : 6} />`}
-      <${desk.kernel.Body} desk=${desk} selection=${selection} t_ns=${t_ns} version=${version} /></div>
+      ${!changeLast && changed}
+      <${desk.kernel.Body} desk=${desk} selection=${selection} t_ns=${t_ns} version=${version} />
+      ${changeLast && changed}
+      ${!selection && html`<${ScenarioConcepts} desk=${desk} />`}</div>
   </aside>`;
 }

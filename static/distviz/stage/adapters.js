@@ -17,6 +17,8 @@
 //   figures(lanes, t_ns)          a sentence with the numbers in which lanes differ
 //   Told                          the picture in words: {desk, title, store, frame, status}
 //   Beside                        what stands beside the pictures of all lanes: {desk}; or not there
+//   Legend                        optional: the marks of the picture, for a page that shows lanes without Beside
+//   addedBeats(desk, written)     optional: beats derived from the runs, the opening one first; see story/story.js
 //   signs(), hands()              what the help explains; the first of the hands is how to select
 // Hands (a target is what can be selected: {node}, {link}, {message, t_ns}, ...; {} is the whole system)
 //   nodes(desk)                   the ids that N walks through

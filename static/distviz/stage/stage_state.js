@@ -18,7 +18,7 @@ const COLOURS = ["--lane-1", "--lane-2", "--lane-3", "--lane-4"];
 /** The lanes for RUNs of `system`, in their order: [{run, store, colour, title}]. `storeFor(run, index)` may share one. */
 export function lanesOf(runs, system, storeFor = (run) => Object.assign(new TraceStore(run), { system })) {
   return runs.map((run, index) => ({
-    run, store: storeFor(run, index), colour: COLOURS[index], title: run.lane_title || run.title,
+    run, store: storeFor(run, index), colour: runs.length > 1 ? COLOURS[index] : "--hue-0", title: run.lane_title || run.title,
   }));
 }
 

@@ -5,6 +5,7 @@ import { t } from "../lib/text.js";
 import { Original } from "../sharing/reader_tools.js";
 import { possible, perform } from "./call_to_action.js";
 import { NextStep } from "./next_step.js";
+import { Linked } from "../stage/concepts.js";
 
 export function StoryPanel({ desk, acting }) {
   const { story } = desk;
@@ -16,7 +17,7 @@ export function StoryPanel({ desk, acting }) {
     <h2>${t("What is happening")}${current >= 0 && html` <span class="story-count">${t("{number} of {count}", { number: beats[current].number, count: story.beats.length })}</span>`}</h2>
     <ol aria-live="polite" aria-relevant="additions">${beats.map((beat, index) => html`<li key=${index} aria-current=${index === current ? "step" : undefined}>
       <button type="button" class="story-title" onClick=${() => story.show(index)}><span class="story-number">${beat.number}</span>${beat.title}</button>
-      ${index === current && html`<p>${beat.text}</p>`}</li>`)}</ol>
+      ${index === current && html`<p>${beat.lane !== undefined && html`<b>${t("In “{title}”:", desk.lanes.value[beat.lane])}</b> `}<${Linked} desk=${desk} text=${beat.text} /></p>`}</li>`)}</ol>
     ${diverged && html`<p class="story-own">${t("From here on, this branch no longer follows the story.")}</p>`}
     <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} current=${current} diverged=${diverged} />
     <${NextStep} story=${story} />

@@ -11,22 +11,32 @@ function entry(beat, number, journal) {
   return { ...beat, number, taken, at_ns: taken ? action_ns : beat.at_ns };
 }
 
+/** Written and added beats in order of time, numbered anew. An opening beat comes first, and any other follows the written one of its time. */
+function merged(written, added) {
+  const [opening, ...later] = added;
+  return [opening, ...written, ...later].sort((a, b) => a.at_ns - b.at_ns).map((beat, index) => ({ ...beat, number: index + 1 }));
+}
+
 export class Story {
   /** `beats`: [{at_ns, title, text, turn: {label, action | compare | view} | null}], sorted by time (scenarios/content.py).
    *  The last argument is the course's part of the page data (simulator/web/course/next_step.py). */
   constructor(desk, beats, { story_of = null, next = null, concept = null } = {}) {
     this.desk = desk;
-    this.beats = beats;
+    this.written = beats;
     this.following = next;
     this.concept = concept;
     /** The index of the beat at which playback stops, or null. */
     this.until = signal(null);
     /** The beats that still apply, each with its `number`. A user's action ends the story, unless the last beat asked for it. */
-    this.applicable = computed(() => {
+    const written = computed(() => {
       const { journal } = desk.lanes.value[0].run;
       const changed_ns = Math.min(Infinity, ...journal.map(({ at_ns }) => at_ns));
-      return this.beats.map((beat, index) => entry(beat, index + 1, journal)).filter(({ at_ns }) => at_ns <= changed_ns);
+      return this.written.map((beat, index) => entry(beat, index + 1, journal)).filter(({ at_ns }) => at_ns <= changed_ns);
     });
+    /** The beats that the kernel derives from the runs themselves. */
+    this.added = computed(() => desk.kernel.addedBeats?.(desk, written.value) ?? []);
+    /** Both kinds of beat, in order of time. */
+    this.applicable = computed(() => (this.added.value.length ? merged(written.value, this.added.value) : written.value));
     /** The index of the current beat; -1 before the first one. */
     this.current = computed(() => this.applicable.value.findLastIndex(({ at_ns }) => at_ns <= desk.readout.value));
     effect(() => this.#stop(desk.cursor.value, desk.playing.value));
@@ -39,6 +49,15 @@ export class Story {
       if (!desk.who?.may_create) openProgress(null); // no server stores this reader's progress, so the browser does
       finishScenario(story_of);
     });
+  }
+
+  /** The whole story. With added beats it has no part that the user could have left. */
+  get beats() {
+    return this.added.value.length ? this.applicable.value : this.written;
+  }
+
+  set beats(beats) {
+    this.written = beats;
   }
 
   /** Plays up to the next beat and stops. Seeks there at once if called again on the way, or with reduced motion. */

@@ -12,7 +12,7 @@ export const NO_SERVER = 65535;
 /** Room for `capacity` requests on their ways; `flight` adds to it, `clear` empties it. */
 export function flightBuffer(capacity = 4096) {
   return {
-    count: 0, capacity,
+    count: 0, capacity, hop_ns: Infinity, // the longest way from a balancer to a server: any further time is spent waiting at the balancer
     k: new Float64Array(capacity), way: new Uint8Array(capacity), server: new Uint16Array(capacity), balancer: new Uint8Array(capacity),
     progress: new Float32Array(capacity), failed: new Uint8Array(capacity), trail: new Uint8Array(capacity),
   };
@@ -99,14 +99,19 @@ function exact(requests, row, offset, out) {
   const leg = legOf(requests, row, offset);
   if (leg === LEG.QUEUED || leg === LEG.IN_SERVICE) return;
   if (leg === LEG.TO_CLIENTS) add(out, requests, row, WAY.HOME, homeward(requests, row, offset), requests.outcome[row] > 1 ? 1 : 0, 0);
-  else add(out, requests, row, WAY.OUT, outward(requests, row, offset), 0, 0);
+  else if (leg === LEG.TO_BALANCER || offset >= forwarded(requests, row, out)) add(out, requests, row, WAY.OUT, outward(requests, row, offset, out), 0, 0);
+}
+
+/** When a request leaves its balancer, as an offset; NaN if it has not reached a server. */
+function forwarded(requests, row, { hop_ns }) {
+  return Math.max(requests.at_balancer[row], requests.at_server[row] - hop_ns);
 }
 
 /** Progress from the clients (0) past the balancer (0.5) to the server (1). */
-function outward(requests, row, offset) {
+function outward(requests, row, offset, out) {
   const halfway = requests.at_balancer[row];
   if (Number.isNaN(halfway) || offset < halfway) return 0.5 * share(offset, 0, halfway);
-  return 0.5 + 0.5 * share(offset, halfway, requests.at_server[row]);
+  return 0.5 + 0.5 * share(offset, forwarded(requests, row, out), requests.at_server[row]);
 }
 
 /** Progress from the server (0) past the balancer (0.5) to the clients (1). */

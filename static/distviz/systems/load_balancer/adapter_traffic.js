@@ -3,8 +3,10 @@
 import { number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { condition } from "./marks/server.js";
-import { frontTip } from "./pictures/front_tier.js";
-import { Picture } from "./pictures/tiers.js";
+import { frontTip, frontsOf } from "./pictures/front_tier.js";
+import { Picture } from "./pictures/fan.js";
+import { LatencyPanel, Legend } from "./latency_panel.js";
+import { addedBeats } from "./story.js";
 import { balancersAt } from "../../trace/balancers.js";
 import { density, events, faultBands } from "../../trace/events.js";
 import { frame } from "../../trace/frame.js";
@@ -31,6 +33,9 @@ export const traffic = {
   serversAt,
   balancersAt,
   Body,
+  Beside: LatencyPanel,
+  Legend,
+  addedBeats,
   Told,
   newSeries: (store) => new Series(store),
   Outcome: outcome.component("Outcome"),
@@ -91,7 +96,7 @@ export const traffic = {
   hands: () => ({
     signs: [
       t("Requests that move too fast to see are shown as faint slow-motion trails. At high request rates, only a sample of the requests is shown."),
-      t("All queues in a view are drawn to the same scale. When a queue gets long, the view switches to a square-root scale."),
+      t("Each dot beside a server is a queued request. A queue that holds most of the backlog is drawn as a heap. A wire's width shows its share of the traffic."),
     ],
     hands: [
       t("Click: select a node or a request."),
@@ -124,9 +129,9 @@ function nodes(desk) {
 function tip(entry, hit) {
   if (hit.request !== undefined) return t("request {number}", { number: number(hit.request) });
   const front = entry.shown.balancers.findIndex(({ id }) => id === hit.node);
-  if (front >= 0) return [undefined, "card"].includes(entry.picture.layout.front?.level) ? "" : frontTip(entry.picture.fronts[front]);
+  if (front >= 0) return entry.shown.balancers.length > 1 ? frontTip(frontsOf(entry.picture.drawn.store, entry.shown)[front]) : "";
   const index = entry.shown.servers.findIndex((server) => server.id === hit.node);
-  if (index < 0 || entry.picture.layout.grid.level === "card") return "";
+  if (index < 0) return "";
   const queue = number(Math.round(entry.shown.queue[index]));
   return t("{server}: {state}, {queue} queued", { server: hit.node, state: condition(entry.shown.servers[index]), queue });
 }

@@ -5,12 +5,15 @@ import { html } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
 import { carriedText, frontCondition } from "./marks/balancer.js";
 import { condition, slowness } from "./marks/server.js";
+import { p99Text } from "./pictures/figures.js";
 import { frontsOf } from "./pictures/front_tier.js";
+import { responsesUpTo } from "./trace/responses.js";
 
 /** `frame`: the state to be told; `store`: the lane's. */
 export function Told({ desk, title, status, frame, store }) {
   const { servers, queue, busy, in_flight: flying } = frame;
   return html`<p aria-live="polite">${status} ${sentence(title, frame, desk.duration_ns)}</p>
+    <p>${t("p99 latency of the responses so far: {time}.", { time: p99Text(responsesUpTo(store, frame.t_ns)) })}</p>
     <table>
       <caption>${t("Servers of {lane} at {time}", { lane: title, time: moment(frame.t_ns, desk.duration_ns) })}</caption>
       <thead><tr>${[t("Server"), t("State"), t("Queued"), t("In service"), t("In flight")].map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>

@@ -10,6 +10,7 @@ import { frontsOf } from "../pictures/front_tier.js";
 import { LaneTable } from "../../../inspector/lane_table.js";
 import { about } from "../../../inspector/about.js";
 import { isStandby } from "../../../trace/servers.js";
+import { Linked } from "../../../stage/concepts.js";
 
 const STANDING_OUT = 6;
 
@@ -17,18 +18,23 @@ export function Overview({ desk, node }) {
   const lanes = desk.lanes.value;
   const frames = lanes.map((_, index) => desk.frame(index));
   const each = (name, value) => ({ name, values: frames.map((one) => (one ? value(one) : null)) });
-  const rows = [
-    each(t("sent"), ({ totals, exact }) => about(number(totals.sent), exact)), each(t("ok"), ({ totals, exact }) => about(number(totals.ok), exact)),
+  // Queued is not a part of this sum: with retries, timeouts or fan-out, a request may be queued several times or after it has failed.
+  const soFar = [
+    each(t("succeeded"), ({ totals, exact }) => about(number(totals.ok), exact)),
     each(t("failed"), ({ totals, exact }) => about(number(totals.failed), exact)),
     each(t("in the system"), (one) => about(number(one.in_system), one.exact)),
+    each(t("sent"), ({ totals, exact }) => about(number(totals.sent), exact)),
+  ];
+  const rows = [
     each(t("queued"), (one) => about(number(one.queued), one.steady)), each(t("in service"), (one) => about(number(one.busy_total), one.steady)),
     each(t("slots in use"), (one) => about(percent(one.busy_total / slotsOf(one)).replace(" ", "\u00a0"), one.steady)),
     each(t("arrivals"), (one) => t("{rate}/s", { rate: three(one.rate_per_s) })),
   ];
-  return html`<${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Current counters")} />
+  return html`<section class="requests-so-far"><h3>${t("Requests so far")}</h3><${LaneTable} lanes=${lanes} rows=${soFar} caption=${t("Requests so far")} /></section>
+    <section class="requests-now"><h3>${t("Right now")}</h3><${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Current counters")} /></section>
     ${node === "balancer" && html`<${Strategy} lanes=${lanes} />`}
     ${node === "balancer" && lanes.map((lane, index) => frames[index]?.balancers.length > 1 && html`<${Balancers} key=${index} desk=${desk} lane=${lane} frame=${frames[index]} many=${lanes.length > 1} />`)}
-    ${node === null && desk.scenario && !desk.story.beats.length && html`<${Scenario} scenario=${desk.scenario} />`}
+    ${node === null && desk.scenario && !desk.story.written.length && html`<${Scenario} desk=${desk} />`}
     ${lanes.map((lane, index) => frames[index] && html`<${StandingOut} key=${index} desk=${desk} lane=${lane} frame=${frames[index]} many=${lanes.length > 1} />`)}`;
 }
 
@@ -49,10 +55,11 @@ function Balancers({ desk, lane, frame, many }) {
       <span>${front.balancer.id}</span><span class="quiet-text">${frontCondition(front.balancer)}</span><b>${carriedText(front)}</b></button></li>`)}</ul></section>`;
 }
 
-function Scenario({ scenario }) {
+function Scenario({ desk }) {
+  const { scenario } = desk;
   const watch = scenario.watch_for ?? [];
   return html`<section class="inspector-text"><h3>${t("What to look for")}</h3>
-    ${watch.length ? html`<ul>${watch.map((sentence) => html`<li key=${sentence}>${sentence}</li>`)}</ul>` : html`<p>${scenario.text}</p>`}</section>`;
+    ${watch.length ? html`<ul>${watch.map((sentence) => html`<li key=${sentence}><${Linked} desk=${desk} text=${sentence} /></li>`)}</ul>` : html`<p><${Linked} desk=${desk} text=${scenario.text} /></p>`}</section>`;
 }
 
 /** The servers in trouble and those with the longest queues. */

@@ -1,10 +1,12 @@
 // One server, with as much detail as its box has room for.
 
-import { enlarged, fitText, roundRect } from "../../../lib/canvas.js";
+import { roundRect } from "../../../lib/canvas.js";
 import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
-import { bars, cross, hatch, tortoise } from "../../../marks/badge.js";
-import { LONG, filled, queueHeap, slotBoxes } from "../../../marks/queue.js";
+import { bars, cross, hatch } from "../../../marks/badge.js";
+import { fitting, perSecond, write } from "./text.js";
+
+const LABELLED_FROM = 10; // height of a box
 
 /** How many times slower than usual a server works: made so, or built so. */
 export function slowness({ slow, speed = 1 }) {
@@ -26,200 +28,70 @@ export function condition({ state, slow, speed, known_down: noticed }) {
   return words.join(t(", ")) || t("up");
 }
 
-/** Draw server `view` = {server, queue, busy, scale, selected, hovered} into `box` at `level`. */
-export function drawServer(context, box, level, view, theme) {
-  context.globalAlpha = view.server.state === "removed" ? 0.35 : 1;
-  const draw = { card: drawCard, compact: drawCompact, cell: drawCell }[level];
-  draw(context, box, view, theme);
+/** Draws `view` = {server, busy: its slots in use, rate: what it is sent per second or null, selected, hovered} into `box`. */
+export function drawServer(context, box, view, theme) {
+  const { server, busy } = view;
+  const off = ["down", "removed", "starting"].includes(server.state);
+  const slow = !off && slowness(server) > 1;
+  const labelled = box.height >= LABELLED_FROM && box.width >= 22;
+  const colour = server.state === "down" ? theme.failed : slow ? theme.unknown : off || server.state === "paused" ? theme.stopped : null;
+  context.globalAlpha = server.state === "removed" ? 0.4 : 1;
+  roundRect(context, box.x, box.y, box.width, box.height, Math.min(6, box.height / 4));
+  context.fillStyle = server.state === "down" ? theme.failedSoft : slow ? theme.unknownSoft : colour ? theme.stoppedSoft : theme.raised;
+  context.fill();
+  context.strokeStyle = colour ?? (labelled ? theme.ink3 : theme.line2);
+  context.lineWidth = colour ? 2 : 1;
+  context.setLineDash(off && labelled ? [4, 3] : []);
+  context.stroke();
+  context.setLineDash([]);
+  if (server.state === "draining") hatch(context, box, theme.line2);
+  const size = Math.min(4.5, box.height * 0.28, box.width * 0.28);
+  const signed = !labelled || box.width >= 34;
+  if (signed) drawSign(context, box.x + (labelled || box.width > 3 * box.height ? 6 + size : box.width / 2), box.y + box.height / 2, size, server, busy, theme);
+  if (labelled) drawLabel(context, box, signed ? 10 + 2 * size : 5, view, colour, theme);
   context.globalAlpha = 1;
-  if (view.selected || view.hovered) outline(context, box, level, view.selected, theme);
+  drawFocus(context, box, view, theme);
 }
 
-function outline(context, box, level, selected, theme) {
-  const out = level === "cell" ? 0.5 : 1.5;
-  roundRect(context, box.x - out, box.y - out, box.width + 2 * out, box.height + 2 * out, level === "cell" ? 3 : 8);
+/** A cross if crashed, bars if paused, otherwise a circle that is filled by the share of busy slots. */
+function drawSign(context, x, y, size, server, busy, theme) {
+  if (server.state === "down") return cross(context, x, y, size * 0.85, theme.failed);
+  if (server.state === "paused") return bars(context, x, y, size, theme.stopped);
+  const share = Math.min(1, busy / server.slots);
+  context.fillStyle = context.strokeStyle = slowness(server) > 1 ? theme.unknown : theme.accent;
+  context.lineWidth = Math.min(1.3, size / 3);
+  context.beginPath();
+  context.arc(x, y, size, 0, 2 * Math.PI);
+  context.stroke();
+  if (share > 0 && share < 1) {
+    context.beginPath();
+    context.moveTo(x, y);
+    context.arc(x, y, size, -Math.PI / 2, (2 * share - 0.5) * Math.PI);
+  }
+  return share > 0 && context.fill();
+}
+
+function drawLabel(context, box, inset, { server, rate }, colour, theme) {
+  const size = Math.min(box.width > 140 ? 14 : 11.5, box.height * 0.6 + 3);
+  const style = { size, weight: colour ? 650 : 450, colour: colour ?? theme.ink };
+  const y = box.y + box.height / 2 + 0.5;
+  const room = box.width - inset - 2;
+  const used = write(context, fitting(context, [server.id, shortId(server.id)], room, style, theme), box.x + inset, y, style, theme);
+  if (rate === null || rate === undefined) return;
+  const quiet = { ...style, size: size - 0.5, colour: colour ?? theme.ink3, align: "right" };
+  write(context, fitting(context, [perSecond(rate)], room - used - 7, quiet, theme), box.x + box.width - 5, y, quiet, theme);
+}
+
+/** The outline of a node that is selected or hovered. */
+export function drawFocus(context, box, { selected, hovered }, theme, radius = 7) {
+  if (!selected && !hovered) return;
+  roundRect(context, box.x - 1.5, box.y - 1.5, box.width + 3, box.height + 3, radius);
   context.strokeStyle = selected ? theme.focus : theme.ink3;
   context.lineWidth = selected ? 2.5 : 1.25;
   context.stroke();
 }
 
-function body(context, box, { server }, theme, radius) {
-  roundRect(context, box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1, radius);
-  context.fillStyle = ["down", "removed", "starting"].includes(server.state) ? theme.stoppedSoft : theme.raised;
-  context.fill();
-  if (server.state === "draining") {
-    const { x, y, width, height } = box;
-    hatch(context, { x: x + 1, y: y + 1, width: width - 2, height: height - 2 }, theme.line2);
-    roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, radius);
-  }
-  context.strokeStyle = server.state === "up" ? theme.line2 : theme.stopped;
-  if (slowness(server) > 1) context.strokeStyle = theme.unknown;
-  context.lineWidth = server.state === "down" || slowness(server) > 1 ? 2.5 : 1;
-  if (server.state === "removed" || server.state === "starting") context.setLineDash([3, 3]);
-  context.stroke();
-  context.setLineDash([]);
-}
-
-/** The sign of a server's condition, centred at x, y. Returns false where it needs none. */
-function badge(context, x, y, size, server, theme) {
-  if (server.state === "down") cross(context, x, y, size, theme.stopped);
-  else if (server.state === "paused") bars(context, x, y, size, theme.stopped);
-  else if (slowness(server) > 1) tortoise(context, x, y, size * 1.15, theme.unknown);
-  else return false;
-  return true;
-}
-
-const FLAT_NAME = 0.42; // the share of a flat card that its name may take beside a queue
-const FLAT_COUNT = 40; // and the room for its number
-
-/** How many times larger than usual the words of a card are; the dots of its queue are of one size on all cards. */
-function scaleOf(box) {
-  return Math.max(1, Math.min(1.6, box.width / 190, box.height / (isFlat(box) ? 36 : 66)));
-}
-
-/** Whether the queue of a card stands between its name and its number, instead of below them. */
-function isFlat({ width, height }) {
-  return width >= 300 && height < 60;
-}
-
-function drawCard(context, box, view, theme) {
-  const { server, queue, busy } = view;
-  const scale = scaleOf(box);
-  const long = queue >= LONG * server.slots;
-  body(context, box, view, theme, 7);
-  const told = box.height >= 60; // the heap stands below what is told, else below the name
-  const tall = box.height >= 52 && !isFlat(box);
-  const middle = scale > 1 ? 36 : box.height / 2;
-  enlarged(context, { ...box, scale }, (usual) => words(context, usual, { tall, flat: isFlat(box), middle: told && middle }, view, theme));
-  const inset = (tall ? 10 : 8) * scale;
-  const [left, right] = [box.x + inset, box.x + box.width - inset];
-  const base = box.y + box.height - (tall ? 9 : 5) - 7 * scale;
-  const slots = slotBoxes(context, { x: left, y: base, width: Math.min(56 * scale, box.width * 0.28), height: 7 * scale }, busy, server.slots, theme);
-  const flat = isFlat(box);
-  const from = flat ? box.x + FLAT_NAME * box.width : left + slots + 7;
-  const top = box.y + (flat ? 6 : (told ? middle + 8 : tall ? 26 : 20.5) * scale);
-  const until = flat ? right - FLAT_COUNT * scale : right;
-  queueHeap(context, { x: from, y: top, width: until - from, height: box.y + box.height - 5 - top }, queue, long, theme);
-  if (server.queue_limit !== null && queue >= server.queue_limit) full(context, right, base, theme);
-}
-
-/** The name, how many wait, and at `middle`, unless it is false, what else there is to tell. */
-function words(context, box, { tall, flat, middle }, view, theme) {
-  const { server, queue } = view;
-  const long = queue >= LONG * server.slots;
-  const inset = tall ? 10 : 8;
-  const left = box.x + inset;
-  const right = box.x + box.width - inset;
-  const line = box.y + (tall ? 18 : 12.5);
-  let text = left;
-  if (badge(context, left + 7, line, 6.5, server, theme)) text += 20;
-  context.textBaseline = "middle";
-  const count = number(Math.round(queue));
-  context.font = `${long ? 700 : 600} ${long ? 15 : tall ? 13 : 12}px ${theme.font}`;
-  context.textAlign = "right";
-  context.fillStyle = long ? theme.failed : queue >= 0.5 ? theme.ink : theme.ink3;
-  context.fillText(count, right, line);
-  const until = flat && queue >= 0.5 ? box.x + FLAT_NAME * box.width : right - context.measureText(count).width;
-  const room = until - 10 - text;
-  label(context, text, line, room, view, theme);
-  if (middle) details(context, left, box.y + middle + 1, right - left, view, theme);
-}
-
-/** A red edge at the end of a queue that takes no more. */
-function full(context, right, base, theme) {
-  context.fillStyle = theme.failed;
-  context.fillRect(right - 2, base - 3, 3, 13);
-}
-
-function label(context, x, y, room, { server }, theme) {
-  context.textAlign = "left";
-  context.font = `540 12.5px ${theme.font}`;
-  context.fillStyle = server.state === "up" ? theme.ink : theme.ink2;
-  const name = fitText(context, server.id, room);
-  context.fillText(name, x, y);
-  const rest = room - context.measureText(name).width - 8;
-  if (rest < 24) return;
-  const slow = server.state === "up" && slowness(server) > 1;
-  const words = slow ? `÷${number(slowness(server), 1)}` : condition(server);
-  if (words === t("up")) return;
-  const from = x + context.measureText(name).width + 8;
-  context.font = `500 11.5px ${theme.font}`;
-  context.fillStyle = slow ? theme.unknown : theme.ink3;
-  const shown = fitText(context, words, rest);
-  if (shown === words || shown.length > 8) context.fillText(shown, from, y);
-}
-
-function details(context, x, y, width, { server, busy }, theme) {
-  context.font = `400 11px ${theme.font}`;
-  context.textAlign = "left";
-  context.fillStyle = theme.ink3;
-  const words = [t("{busy} of {slots} busy", { busy: Math.round(busy), slots: server.slots })];
-  if (server.speed !== 1) words.push(t("speed {speed}", { speed: number(server.speed, 2) }));
-  context.fillText(fitText(context, words.join(" · "), width), x, y);
-}
-
-function drawCompact(context, box, view, theme) {
-  const { server, queue, busy } = view;
-  const long = queue >= LONG * server.slots;
-  body(context, box, view, theme, 5);
-  const line = box.y + box.height / 2 - 2;
-  let text = box.x + 6;
-  if (badge(context, text + 4, line, 3.5, server, theme)) text += 13;
-  context.textBaseline = "middle";
-  const right = box.x + box.width - 6;
-  const count = queue >= 0.5 ? number(Math.round(queue)) : "";
-  const fontOfCount = `${long ? "700 13px" : "540 11px"} ${theme.font}`;
-  context.font = fontOfCount;
-  const room = right - text - (count ? context.measureText(count).width + 6 : 0);
-  context.font = `540 11px ${theme.font}`;
-  context.textAlign = "left";
-  context.fillStyle = theme.ink2;
-  context.fillText(fitText(context, shortId(server.id), room), text, line);
-  context.textAlign = "right";
-  context.font = fontOfCount;
-  context.fillStyle = long ? theme.failed : theme.ink;
-  context.fillText(count, right, line);
-  const base = box.y + box.height - 6;
-  const share = Math.min(1, busy / server.slots);
-  context.fillStyle = theme.accent;
-  context.globalAlpha *= 0.15 + 0.85 * share;
-  context.fillRect(box.x + 6, base, 6, 3);
-  context.globalAlpha = server.state === "removed" ? 0.35 : 1;
-  const height = Math.max(5, box.height / 2 - 7);
-  queueHeap(context, { x: box.x + 15, y: base + 4 - height, width: right - box.x - 15, height }, queue, long, theme);
-}
-
 /** "server-12" is "12" where room is scarce. */
-function shortId(id) {
+export function shortId(id) {
   return id.match(/\d+$/)?.[0] ?? id;
-}
-
-function drawCell(context, { x, y, width: side }, view, theme) {
-  const { server, queue, busy, scale } = view;
-  const gone = server.state === "down" || server.state === "removed";
-  context.fillStyle = gone ? theme.stoppedSoft : theme.line;
-  context.fillRect(x, y, side, side);
-  if (!gone) {
-    context.globalAlpha = 0.45 * Math.min(1, busy / server.slots);
-    context.fillStyle = theme.accent;
-    context.fillRect(x, y, side, side);
-    context.globalAlpha = 1;
-    const level = side * filled(queue, scale);
-    context.fillStyle = theme.unknown;
-    if (level > 0.4) context.fillRect(x, y + side - level, side, level);
-  }
-  if (server.state === "draining") hatch(context, { x, y, width: side, height: side }, theme.ink3, 4);
-  const slow = server.state === "up" && slowness(server) > 1;
-  if (slow) {
-    context.strokeStyle = theme.unknown;
-    context.lineWidth = 1.5;
-    context.strokeRect(x + 0.75, y + 0.75, side - 1.5, side - 1.5);
-  }
-  if (side >= 7) badge(context, x + side / 2, y + side / 2, Math.min(5, side * 0.28), server, theme);
-  if (side < 26 || queue < 0.5 || server.state !== "up" || slow) return;
-  context.font = `600 11px ${theme.font}`;
-  context.textAlign = "center";
-  context.textBaseline = "middle";
-  context.fillStyle = filled(queue, scale) > 0.5 ? theme.accentInk : theme.ink;
-  context.fillText(number(Math.round(queue)), x + side / 2, y + side / 2);
 }

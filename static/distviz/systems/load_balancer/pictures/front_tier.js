@@ -1,12 +1,16 @@
-// What stands before the servers: the clients, and the balancers one by one, or the only one as a hub of its own.
+// What stands before the servers: the clients, the balancers, and the requests that wait at the balancers.
 
-import { brief, number, percent, short, three } from "../../../lib/format.js";
+import { roundRect } from "../../../lib/canvas.js";
+import { number, percent } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
-import { frontAt } from "../layouts/tiers.js";
-import { carriedText, drawBalancer, frontCondition } from "../marks/balancer.js";
-import { drawHub } from "../marks/hub.js";
-import { strategyTitle } from "../marks/strategy.js";
+import { LONG } from "../../../marks/queue.js";
 import { carried, hitsAround } from "../../../trace/balancers.js";
+import { frontAt } from "../layouts/fan.js";
+import { carriedText, drawBalancer, frontCondition } from "../marks/balancer.js";
+import { drawHeap, heapOf } from "../marks/heap.js";
+import { drawFocus } from "../marks/server.js";
+import { strategyHint, strategyTitle } from "../marks/strategy.js";
+import { approximate, block, perSecond, rateText, write, writeBlock } from "../marks/text.js";
 
 /** What the picture tells of each balancer: [{balancer, carried: requests or null, exact, hits: share or null}]. */
 export function frontsOf(store, { t_ns, balancers }) {
@@ -16,86 +20,71 @@ export function frontsOf(store, { t_ns, balancers }) {
   }));
 }
 
-/** Draw clients and balancers; `selection` and `hovered` are ids. Returns what was told of the balancers. */
-export function drawHubs(context, layout, shown, { store, run, selection, hovered }, theme) {
-  const fronts = frontsOf(store, shown);
-  const only = layout.front ? null : fronts[0];
-  const marked = (id) => ({ selected: selection === id, hovered: hovered === id });
-  put(context, layout.clients, { ...clientsHub(shown), ...marked("clients") }, theme);
-  if (only) {
-    put(context, layout.balancer, { ...onlyHub(shown, run, only), ...marked(only.balancer.id) }, theme);
-    return fronts;
+/** Draws the clients and the balancers of `scene` (see fan.js). */
+export function drawFront(context, layout, scene, theme) {
+  const { shown: { balancers }, marked } = scene;
+  drawClients(context, layout, scene, theme);
+  balancers.forEach((balancer, index) => drawBalancer(context, frontAt(layout, index), { balancer, alone: !layout.front, ...marked(balancer.id) }, theme));
+  if (layout.front) {
+    const { x, y, width, height } = layout.balancer;
+    write(context, t("Balancers"), x + width / 2, y + height / 2, { size: 10.5, weight: 600, colour: theme.ink, align: "center" }, theme);
+    drawFocus(context, layout.balancer, marked("balancer"), theme);
   }
-  put(context, layout.balancer, { ...allHub(shown, run), ...marked("balancer") }, theme);
-  const most = Math.max(8, ...fronts.map((front) => front.carried ?? 0));
-  const { level, stepX, stepY, width, height } = layout.front;
-  const reach = Math.min(2, (stepX - width) / 2, (stepY - height) / 2);
-  fronts.forEach((front, index) => {
-    const box = frontAt(layout, index);
-    context.clearRect(box.x - reach, box.y - reach, box.width + 2 * reach, box.height + 2 * reach);
-    drawBalancer(context, box, level, { ...front, most, ...marked(front.balancer.id) }, theme);
-  });
-  return fronts;
+  drawUnder(context, layout, scene, theme);
 }
 
-function put(context, box, hub, theme) {
-  context.clearRect(box.x - 2, box.y - 2, box.width + 4, box.height + 4);
-  drawHub(context, box, hub, theme);
+function drawClients(context, { clients: box, figures, under, stacked, scale }, { shown, flow, marked, store }, theme) {
+  roundRect(context, box.x, box.y, box.width, box.height, 7);
+  Object.assign(context, { fillStyle: theme.raised, strokeStyle: theme.line2, lineWidth: 1 });
+  context.fill();
+  context.stroke();
+  drawFocus(context, box, marked("clients"), theme);
+  const size = stacked ? Math.min(11, box.width / 5) : 12 * scale;
+  const [x, y, apart] = [box.x + box.width / 2, box.y + box.height / 2, box.height >= 26 ? size * 0.62 : 0];
+  write(context, t("Clients"), x, y - apart, { size, weight: 650, colour: theme.ink, align: "center" }, theme);
+  if (apart) write(context, perSecond(shown.rate_per_s), x, y + apart, { size: size - 0.5, colour: theme.ink3, align: "center", room: box.width }, theme);
+  if (stacked) return;
+  const style = { size: 11.5 * scale, weight: 650, colour: theme.unknown };
+  const notes = block(context, [
+    shown.rate_factor !== 1 && { ...style, text: t("load ×{factor}", { factor: number(shown.rate_factor, 2) }) },
+    flow.extra >= 0.05 * shown.rate_per_s && flow.extra > 0 && { ...style, text: extraText(store.config, rateText(flow.extra)) },
+  ], { width: box.width + 14, height: box.y - figures.height - 6 }, theme);
+  writeBlock(context, notes, under.x + (box.width + 14) / 2, box.y - notes.height - 5, "center", theme);
 }
 
-function clientsHub({ totals, exact, rate_per_s: rate, rate_factor: factor }) {
-  const load = factor === 1 ? t("{rate}/s", { rate: three(rate) }) : t("{rate}/s, load ×{factor}", { rate: three(rate), factor: number(factor, 2) });
-  return {
-    title: t("Clients"), under: load,
-    rows: [
-      counter(t("sent"), totals.sent, "out", exact),
-      counter(t("ok"), totals.ok, "home", exact),
-      counter(t("failed"), totals.failed, "failed", exact),
-    ],
-  };
+function extraText(config, rate) {
+  if (config?.hedging?.after_ms === null || !config?.hedging) return t("plus {rate} retries/s", { rate });
+  return t("plus {rate} hedges or retries/s", { rate });
 }
 
-function allHub(shown, run) {
-  const { balancers } = shown;
-  const down = balancers.filter(({ state }) => state === "down").length;
-  const under = down ? t("{count} crashed", { count: number(down) }) : strategyTitle(run);
-  return { title: t("{count} balancers", { count: number(balancers.length) }), under, rows: rowsOf(shown).slice(0, 2) };
+/** Below the balancers: what is wrong with them and their queue, or else their strategy. */
+function drawUnder(context, { under, balancer, stacked, scale }, scene, theme) {
+  const { shown, held, run, store } = scene;
+  const size = stacked ? Math.min(10.5, under.width / 5.6) : 11.5 * scale;
+  const bad = { size, weight: 650, colour: theme.failed };
+  const queued = held.count >= (shown.pending?.count ? 1 : LONG);
+  const colour = held.count >= LONG ? theme.failed : theme.unknown;
+  const hits = shown.number > 0 ? hitsAround(store, shown.from_ns - 1, 0)?.share : null;
+  const down = shown.balancers.filter(({ state }) => state === "down").length;
+  const crashed = shown.balancers.length > 1 ? t("{count} crashed", { count: number(down) }) : run?.config?.balancers?.kind?.standby ? t("crashed, failing over") : t("crashed");
+  const wide = queued || stacked;
+  const width = wide ? under.width : Math.min(under.width, balancer.width + 50 * scale);
+  const x = wide ? under.x + under.width / 2 - (stacked ? 3 : 0) : balancer.x + balancer.width / 2 - 12;
+  const notes = block(context, [
+    down > 0 && { ...bad, text: crashed },
+    queued && { ...bad, colour, text: t("{count} waiting at the balancer", { count: approximate(number(held.count), held.exact) }) },
+    !down && hits >= 0 && hits !== null && { size, weight: 600, colour: hits < 0.3 ? theme.unknown : theme.ink2, text: t("{share} from cache", { share: percent(hits) }) },
+    !queued && run && !stacked && { size, weight: 600, colour: theme.ink2, text: strategyTitle(run) },
+    !queued && run && !stacked && { size: size - 0.5, colour: theme.ink3, text: strategyHint(run) },
+  ], { ...under, width }, theme);
+  writeBlock(context, notes, x, under.y, "center", theme);
+  const room = under.height - notes.height - 4;
+  if (!queued || room < 8) return;
+  const heap = heapOf(held.count, under.width - 8, room);
+  drawHeap(context, heap, x, under.y + notes.height + 4 + heap.height, colour);
 }
 
-/** The only balancer: what it has of its own (cores, a cache) comes under what an ideal one has. */
-function onlyHub(shown, run, front) {
-  const { balancer, hits } = front;
-  const down = balancer.state === "down";
-  const own = [];
-  const condition = down && run.config?.balancers?.kind?.standby ? t("crashed, failing over") : frontCondition(balancer);
-  if (balancer.cores) own.push(fact(t("busy cores"), t("{busy} of {cores}", { busy: number(balancer.busy_cores), cores: number(balancer.cores) })));
-  if (hits !== null) own.push(fact(t("from cache"), percent(hits)));
-  const rows = rowsOf(shown).slice(0, own.length ? 2 : 3);
-  return { title: t("Balancer"), under: down ? condition : strategyTitle(run), down, rows: [...rows, ...own] };
-}
-
-/** With a queue in the proxy (`pending`), its length comes first: that is where most requests wait. */
-function rowsOf({ in_system, queued, busy_total: busy, exact, steady, pending }) {
-  const waiting = pending && [
-    counter(t("proxy queue"), pending.count, "", pending.exact), { ...counter(t("server queues"), queued - pending.count, "", steady), minor: true }];
-  return [
-    counter(t("in system"), in_system, "", exact),
-    ...(waiting || [counter(t("queued"), queued, "", steady)]),
-    { ...counter(t("in service"), busy, "", steady), minor: true },
-  ];
-}
-
-/** `sure`: whether the count is that of the very moment. */
-function counter(label, count, sign, sure) {
-  const about = sure ? "" : "≈ ";
-  return { label, value: about + number(count), shorter: [about + short(count), brief(count)], sign };
-}
-
-function fact(label, value) {
-  return { label, value, shorter: [], sign: "", minor: true };
-}
-
-/** A tip for a balancer whose box has no room for words. */
+/** The tooltip of one of several balancers. */
 export function frontTip(front) {
   const count = carriedText(front);
   const words = { balancer: front.balancer.id, state: frontCondition(front.balancer), count };

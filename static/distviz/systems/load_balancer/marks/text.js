@@ -1,0 +1,70 @@
+// Text on the canvas: single lines, and blocks of wrapped lines.
+
+import { fitText, textWidth } from "../../../lib/canvas.js";
+import { number } from "../../../lib/format.js";
+import { t } from "../../../lib/text.js";
+
+const LINE_HEIGHT = 1.25;
+const WORDS = /\s*(?:[\p{Script=Han}][，。：；、）]?|[^\s\p{Script=Han}]+(?: (?:[mµn]?s|min|h|%)(?![a-z]))?)/gu; // a number keeps its unit
+
+/** Sets the font of `style` = {size, weight}. */
+export function setFont(context, { size, weight = 400 }, theme) {
+  context.font = `${weight} ${size}px ${theme.font}`;
+}
+
+/** Writes one line, vertically centred on y and cut to `room`. `style`: {size, weight, colour, align, room}. Returns its width. */
+export function write(context, text, x, y, style, theme) {
+  setFont(context, style, theme);
+  Object.assign(context, { textAlign: style.align ?? "left", textBaseline: "middle", fillStyle: style.colour });
+  const shown = fitText(context, text, style.room ?? Infinity);
+  context.fillText(shown, x, y);
+  return textWidth(context, shown);
+}
+
+/** The first of `texts` that fits into `room`, or "". */
+export function fitting(context, texts, room, style, theme) {
+  setFont(context, style, theme);
+  return texts.find((text) => textWidth(context, text) <= room) ?? "";
+}
+
+/** Wraps `paragraphs` ([{text, size, weight, colour}]; falsy ones are skipped) into {lines, height}. Whole paragraphs are left out from
+ *  the end until the block is at most `height` high. */
+export function block(context, paragraphs, { width, height = Infinity }, theme) {
+  const result = { lines: [], height: 0 };
+  for (const { text, ...style } of paragraphs.filter(Boolean)) {
+    setFont(context, style, theme);
+    const lines = [""];
+    for (const word of text.match(WORDS) ?? []) {
+      if (lines.at(-1) && textWidth(context, lines.at(-1) + word) > width) lines.push(word.trimStart());
+      else lines[lines.length - 1] += word;
+    }
+    if (result.height + lines.length * style.size * LINE_HEIGHT > height) break;
+    result.lines.push(...lines.map((line) => ({ text: line, style: { ...style, room: width } })));
+    result.height += lines.length * style.size * LINE_HEIGHT;
+  }
+  return result;
+}
+
+/** Writes a block with its top at y. */
+export function writeBlock(context, { lines }, x, y, align, theme) {
+  let top = y;
+  for (const { text, style } of lines) {
+    write(context, text, x, top + (style.size * LINE_HEIGHT) / 2, { ...style, align }, theme);
+    top += style.size * LINE_HEIGHT;
+  }
+}
+
+/** A rate with as many digits as a count over a few seconds supports. */
+export function rateText(per_s) {
+  return number(per_s, per_s < 0.095 ? 2 : per_s < 0.95 ? 1 : 0);
+}
+
+/** "12/s". */
+export function perSecond(per_s) {
+  return t("{rate}/s", { rate: rateText(per_s) });
+}
+
+/** Marks an estimate. */
+export function approximate(text, exact) {
+  return exact ? text : `≈ ${text}`;
+}

@@ -1,0 +1,158 @@
+// The space to the right of the servers: each server's queue, notes on the faulty ones, and a caption that says what is going wrong.
+
+import { number, span } from "../../../lib/format.js";
+import { t } from "../../../lib/text.js";
+import { LONG } from "../../../marks/queue.js";
+import { boxAt, rowOf, rowY } from "../layouts/fan.js";
+import { drawHeap, heapOf, queueDot, smallestUnit } from "../marks/heap.js";
+import { condition } from "../marks/server.js";
+import { approximate, block, rateText, write, writeBlock } from "../marks/text.js";
+import { outcomeTitle } from "../results/measures_traffic.js";
+import { waitAt } from "../trace/flow.js";
+
+const DOMINANT = 0.6; // the share of all queued requests from which one queue is drawn as a heap
+const NOTES_AT_MOST = 4;
+const FAILING = 0.005; // the share of the load from which failures get a caption
+
+/** {kind: "one" if one long queue holds most queued requests, "many" for a backlog elsewhere, else "none"; longest: a server's index;
+ *  total: queued at servers; isLong(index)} of a frame. */
+export function backlogOf({ servers, queue, queued }) {
+  const isLong = (index) => queue[index] >= LONG * servers[index].slots;
+  const longest = queue.indexOf(Math.max(...queue));
+  const total = queue.reduce((sum, count) => sum + count, 0);
+  const slots = servers.reduce((sum, server) => sum + (server.state === "up" ? server.slots : 0), 0);
+  const many = servers.some((_, index) => isLong(index)) || queued >= Math.max(LONG, (LONG / 2) * slots);
+  return { kind: isLong(longest) && queue[longest] > DOMINANT * total ? "one" : many ? "many" : "none", longest, total, isLong };
+}
+
+/** Draws the yard of `scene` (see fan.js). */
+export function drawBacklog(context, layout, scene, theme) {
+  const { yard, scale } = layout;
+  const size = yard.width < 110 ? 10 : yard.width < 170 ? 11 : 12 * scale;
+  const rows = drawRowQueues(context, layout, scene, theme);
+  const notes = drawNotes(context, layout, scene, { size, ends: rows.ends }, theme);
+  const left = Math.max(yard.x + (yard.width < 110 ? 6 : 16), ...rows.ends);
+  const free = { x: left, width: yard.x + yard.width - left, ...largestGap(yard, notes) };
+  const caption = (unit, share) => block(context, captionOf(scene, unit, size, free.width, theme), { width: free.width, height: free.height * share }, theme);
+  if (scene.backlog.kind === "one") return drawLongQueue(context, layout, scene, { free, caption }, theme);
+  const words = caption(rows.unit, 1);
+  return writeBlock(context, words, free.x + free.width / 2, free.y + (free.height - words.height) / 2, "center", theme);
+}
+
+/** The queue of each row as dots. Returns {ends: the x at which each row's drawing ends, unit: requests per dot}. */
+function drawRowQueues(context, { servers: rack, yard }, { shown: { queue }, backlog }, theme) {
+  const rows = Array.from({ length: rack.rows }, () => ({ count: 0, long: false }));
+  queue.forEach((count, index) => {
+    if (backlog.kind === "one" && index === backlog.longest) return;
+    rows[rowOf(rack, index)].count += count;
+    rows[rowOf(rack, index)].long ||= backlog.isLong(index);
+  });
+  const most = Math.max(...rows.map(({ count }) => count));
+  const width = yard.width * (backlog.kind === "many" && yard.width > 250 ? 0.45 : 0.26);
+  const linesAt = (pitch) => Math.max(1, Math.floor((rack.pitch * 0.85) / pitch));
+  const capacity = (pitch) => Math.max(1, linesAt(pitch) * Math.floor(width / pitch));
+  const pitch = [7, 6, 5].find((apart) => apart <= rack.pitch && capacity(apart) >= most) ?? 4;
+  const unit = backlog.kind === "many" ? smallestUnit((size) => most / size <= capacity(pitch)) : 1;
+  const ends = rows.map(({ count, long }, row) => {
+    const dots = Math.min(Math.ceil(count / unit), capacity(pitch));
+    const lines = Math.min(linesAt(pitch), dots * pitch <= 21 ? 1 : dots);
+    const colour = long ? theme.failed : theme.unknown;
+    context.fillStyle = colour;
+    for (let place = 0; place < dots; place += 1) {
+      queueDot(context, yard.x + (Math.floor(place / lines) + 0.5) * pitch, rowY(rack, row) + ((place % lines) - (lines - 1) / 2) * pitch, pitch);
+    }
+    const end = yard.x + Math.ceil(dots / lines) * pitch + (dots ? 3 : 0);
+    if ((rack.columns > 1 ? !long : count < LONG) || rack.pitch < 11 || yard.width < 150) return end;
+    return end + 3 + write(context, number(count), end, rowY(rack, row), { size: Math.min(11, rack.pitch - 1), weight: 650, colour }, theme);
+  });
+  return { ends, unit };
+}
+
+/** The faults of the servers in words, worst first: [{index, text, bad}]. More than two servers with the same fault share a note. */
+function faultsOf({ shown: { servers, queue }, backlog, flow }, named) {
+  const byText = new Map();
+  servers.forEach((server, index) => {
+    if (server.state === "removed" || (backlog.kind === "one" && index === backlog.longest)) return;
+    const text = stateOf(server, queue[index]);
+    if (text) byText.set(text, [...byText.get(text) ?? [], index]);
+  });
+  const single = (index, state) => {
+    const { id, state: now, known_down: known } = servers[index];
+    const rate = now === "down" && !known && flow.rates?.[index];
+    const text = rate ? t("{state}; still gets {rate} requests/s", { state, rate: rateText(rate) }) : state;
+    return { index, text: named ? text : t("{server}: {state}", { server: id, state: text }) };
+  };
+  return [...byText].flatMap(([state, members]) => (members.length <= 2 ? members.map((index) => single(index, state))
+    : [{ index: members[members.length >> 1], text: t("{count} servers: {state}", { count: number(members.length), state }) }]))
+    .map((note) => ({ ...note, bad: servers[note.index].state === "down" })).sort((a, b) => b.bad - a.bad).slice(0, NOTES_AT_MOST);
+}
+
+/** What is unusual about a server, or "". */
+function stateOf(server, queued) {
+  const words = condition(server);
+  const full = server.queue_limit > 0 && queued >= 0.9 * server.queue_limit;
+  const unlisted = server.state === "up" && server.known_down ? words.replace(t("up, no traffic yet"), t("out of rotation")) : words;
+  return [unlisted !== t("up") && unlisted, full && (queued >= server.queue_limit ? t("queue full") : t("queue almost full"))].filter(Boolean).join(t(", "));
+}
+
+/** Writes each note beside its row, or just below the previous note. Returns the [top, bottom] of those that fit. */
+function drawNotes(context, { servers: rack, yard }, scene, { size, ends }, theme) {
+  const taken = [];
+  const named = rack.columns === 1 && rack.pitch >= 14 && rack.width >= 70;
+  for (const { index, text, bad } of faultsOf(scene, named).sort((a, b) => a.index - b.index)) {
+    const y = rowY(rack, rowOf(rack, index));
+    const x = Math.max(...ends.filter((_, row) => Math.abs(rowY(rack, row) - y) < 3 * size + rack.pitch / 2)) + 2;
+    const note = block(context, [{ text, size, weight: 650, colour: bad ? theme.failed : theme.unknown }], { width: yard.x + yard.width - x }, theme);
+    const top = Math.max(taken.at(-1)?.[1] ?? yard.y - 3, Math.min(y - note.height / 2, yard.y + yard.height + 3 - note.height));
+    if (top + note.height > yard.y + yard.height + 4) break;
+    writeBlock(context, note, x, top, "left", theme);
+    taken.push([top, top + note.height]);
+  }
+  return taken;
+}
+
+/** The {y, height} of the tallest part of the yard without a note. */
+function largestGap(yard, taken) {
+  const tops = [yard.y, ...taken.map(([, bottom]) => bottom + 5)];
+  const gaps = tops.map((y, index) => ({ y, height: Math.max(0, (taken[index] ? taken[index][0] - 5 : yard.y + yard.height) - y) }));
+  return gaps.reduce((best, gap) => (gap.height >= best.height ? gap : best));
+}
+
+/** The paragraphs of the caption, most important first. */
+function captionOf({ shown, store, backlog, flow, held }, unit, size, width, theme) {
+  const { kind, longest, total } = backlog;
+  const plain = { size, colour: theme.failed };
+  const title = { ...plain, size: Math.max(size, Math.min(size * 1.6, width / 8)), weight: 700 };
+  const failures = flow.failing > FAILING * shown.rate_per_s && [
+    { ...title, ...kind !== "none" && { size }, text: t("{rate} requests/s fail", { rate: rateText(flow.failing) }) }, { ...plain, text: outcomeTitle(flow.reason) }];
+  if (kind === "none" || total < LONG) return failures || (held.count < LONG && kind === "none" ? [{ ...title, colour: theme.ok, text: shown.queued < LONG ? t("No backlog") : t("No long queue") }] : []);
+  const server = shown.servers[longest];
+  const state = stateOf(server, shown.queue[longest]);
+  const wait_ns = waitAt(store, shown, longest);
+  const time = wait_ns && span(Number(wait_ns.toPrecision(2)));
+  const place = state ? t("at {server} ({state})", { server: server.id, state }) : t("at {server}", { server: server.id });
+  return [
+    { ...title, text: t("{count} queued", { count: approximate(number(kind === "one" ? shown.queue[longest] : total), shown.steady) }) },
+    { ...plain, weight: 600, text: kind === "one" ? place : t("at {count} servers", { count: number(shown.queue.filter(Boolean).length) }) },
+    time && { ...plain, text: kind === "one" ? t("a new request waits about {time}", { time }) : t("a new request waits up to {time}", { time }) },
+    ...failures || [],
+    unit > 1 && { size: size - 1, colour: theme.ink3, text: t("1 dot = {count} requests", { count: number(unit) }) },
+  ];
+}
+
+/** The dominant queue as a heap below its caption, on a line that leads to its server. */
+function drawLongQueue(context, { servers: rack }, { shown, backlog: { longest } }, { free, caption }, theme) {
+  const heapBelow = (words) => heapOf(shown.queue[longest], free.width - 4, Math.max(4, free.height - words.height - 8));
+  const words = caption(heapBelow(caption(1, 0.7)).unit, 0.7);
+  const heap = heapBelow(words);
+  const box = boxAt(rack, longest);
+  const [start, from] = [rack.x + rack.width, box.y + box.height - 1];
+  const y = Math.min(free.y + free.height, Math.max(from, free.y + words.height + heap.height + 8));
+  const x = free.x + Math.min(free.width / 2, Math.max(200, (heap.base * heap.pitch) / 2 + 4));
+  Object.assign(context, { strokeStyle: theme.failed, lineWidth: 1.5, lineJoin: "round" });
+  context.beginPath();
+  for (const point of [[start, from], [start + 4, from], [start + 4, y], [2 * x - free.x, y]]) context.lineTo(...point);
+  context.stroke();
+  drawHeap(context, heap, x, y - 2, theme.failed);
+  writeBlock(context, words, x, y - heap.height - words.height - 7, "center", theme);
+}

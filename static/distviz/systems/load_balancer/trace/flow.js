@@ -1,0 +1,104 @@
+// Recent rates at a given time: what each server receives, why requests fail, and how long a queue takes to drain. Only the past is used.
+
+import { NO_SERVER, OUTCOMES, upTo } from "../../../trace/flight.js";
+
+const RATE_WINDOWS = 3;
+const DRAIN_WINDOWS = 30;
+const FEW_DEPARTURES = 5;
+const bySegment = new WeakMap();
+
+/** {rates: attempts per second sent to each server, or null if requests were sampled; extra: retries and hedges per second;
+ *  failing: failed requests per second; reason: the most frequent outcome among them, or null} over the last few windows. */
+export function flowAt(store, { t_ns, servers }) {
+  const from_ns = Math.max(0, t_ns - RATE_WINDOWS * store.window_ns);
+  const parts = partsOf(store, from_ns, t_ns);
+  if (!parts || t_ns === 0) return { rates: null, extra: 0, failing: 0, reason: null };
+  const rate = (timesOf, since_ns = from_ns) => (1e9 * countIn(parts, timesOf, since_ns, t_ns)) / (t_ns - since_ns || 1);
+  const failures = OUTCOMES.map((_, outcome) => rate((part) => part.failed[outcome]));
+  const failing = failures.reduce((sum, value) => sum + value, 0);
+  const rates = parts.every(({ stride }) => stride === 1) ? servers.map((_, index) => rate((part) => part.routed[index])) : null;
+  return {
+    rates, failing, reason: failing ? OUTCOMES[failures.indexOf(Math.max(...failures))] : null,
+    extra: store.config?.fan_out > 1 ? 0 : rate((part) => part.extra),
+  };
+}
+
+/** How long a request that joins the queue of server `index` now will wait, in ns, at the rate at which that queue has been draining.
+ *  null without enough departures, or if requests are not served in order of arrival. */
+export function waitAt(store, { t_ns, servers, queue }, index) {
+  if (servers[index].state === "paused" || store.config?.servers?.some(({ discipline = "fifo" }) => discipline !== "fifo")) return null;
+  const from_ns = backloggedSince(store, t_ns, index);
+  const parts = partsOf(store, from_ns, t_ns);
+  if (!parts?.every(({ stride }) => stride === 1)) return null;
+  const departures = countIn(parts, (part) => part.departed[index], from_ns, t_ns);
+  return departures < FEW_DEPARTURES ? null : (queue[index] * (t_ns - from_ns)) / departures;
+}
+
+/** The start of the period up to `t_ns` in which the server always had a queue and did not change its speed or state. */
+function backloggedSince(store, t_ns, index) {
+  let since_ns = Math.max(0, t_ns - DRAIN_WINDOWS * store.window_ns);
+  for (let number = store.shownAt(t_ns); store.segment(number)?.until_ns > since_ns; number -= 1) {
+    const { samples, servers, changes } = store.segment(number).tables;
+    const width = servers.queue.length / samples.t_ns.length;
+    const empty = samples.t_ns.findLast((at_ns, row) => at_ns <= t_ns && !(index < width && servers.queue[row * width + index]));
+    since_ns = Math.max(since_ns, empty ?? 0, changes.findLast(({ at_ns, server }) => at_ns <= t_ns && server === index)?.at_ns ?? 0);
+  }
+  return since_ns;
+}
+
+/** The longest that a request takes from a balancer to a server, in ns. One that takes longer has been waiting at the balancer. */
+export function longestHop({ config }) {
+  const delay = config?.server_delay;
+  const longest_ms = delay?.delay_ms ?? delay?.maximum_ms ?? 12 * (delay?.mean_ms ?? Infinity);
+  return 1e6 * (longest_ms + (config?.zones?.cross_ms ?? 0));
+}
+
+/** {count, exact}: the requests waiting at the balancers, in a proxy queue or else for a core or a connection. */
+export function heldAt(store, { t_ns, number, pending }) {
+  if (pending?.count) return pending;
+  const { meta, tables: { requests, attempts } } = store.segment(number);
+  const hop_ns = longestHop(store) + 1e6;
+  let count = 0;
+  for (const { sent_ns: sent, at_balancer: arrived, at_server: forwarded, back, done, outcome } of [requests, attempts].filter(Boolean)) {
+    for (let row = 0; row < sent.length; row += 1) {
+      const offset = t_ns - sent[row];
+      const over = offset >= forwarded[row] || offset >= back[row] || offset >= done[row];
+      if (offset > arrived[row] + hop_ns && !over && OUTCOMES[outcome[row]] !== "lost") count += 1;
+    }
+  }
+  return { count: count * (meta?.requests?.stride ?? 1), exact: false };
+}
+
+function countIn(parts, timesOf, from_ns, until_ns) {
+  return parts.reduce((sum, part) => sum + part.stride * (upTo(timesOf(part) ?? [], until_ns) - upTo(timesOf(part) ?? [], from_ns)), 0);
+}
+
+function partsOf(store, from_ns, until_ns) {
+  const parts = [];
+  for (let number = store.shownAt(until_ns); number >= Math.min(store.numberAt(from_ns), store.shownAt(until_ns)); number -= 1) {
+    const segment = store.segment(number);
+    if (!bySegment.has(segment)) {
+      if (!segment?.tables.requests) return null;
+      bySegment.set(segment, extract(segment));
+    }
+    parts.push(bySegment.get(segment));
+  }
+  return parts;
+}
+
+/** The sorted times of a segment's events: routed and departed by server, failed by outcome, and extra attempts. */
+function extract({ from_ns, until_ns, meta, tables: { requests, attempts } }) {
+  const [routed, departed, failed, extra] = [[], [], [], []];
+  const note = (lists, place, at_ns) => at_ns > from_ns && at_ns <= until_ns && (lists[place] ??= []).push(at_ns);
+  for (const table of [requests, attempts].filter(Boolean)) {
+    table.sent_ns.forEach((sent_ns, row) => {
+      if (table !== requests) note(extra, 0, sent_ns);
+      else if (table.outcome[row] > 1) note(failed, table.outcome[row], sent_ns + table.done[row]);
+      if (table.server[row] === NO_SERVER) return;
+      note(routed, table.server[row], sent_ns + table.at_balancer[row]);
+      note(departed, table.server[row], sent_ns + table.depart[row]);
+    });
+  }
+  const sorted = (lists) => lists.map((times) => Float64Array.from(times).sort());
+  return { stride: meta?.requests?.stride ?? 1, routed: sorted(routed), departed: sorted(departed), failed: sorted(failed), extra: sorted(extra)[0] };
+}
