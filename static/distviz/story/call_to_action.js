@@ -11,7 +11,8 @@ export function possible(desk, { view }) {
 /** Performs the call to action of `beat`. An action is applied at its own time, and playback continues from there. */
 export async function perform(desk, acting, beat) {
   const { action, compare, view } = beat.turn;
-  if (compare) return location.assign((await createComparison(desk, compare)).url);
+  const concept = desk.story.concept?.key;
+  if (compare) return location.assign((await createComparison(desk, compare)).url + (concept ? `?concept=${concept}` : ""));
   if (view === "hunt") return location.assign(desk.scenario.hunt_url);
   if (view) return (desk.tab.value = view);
   desk.pause();
