@@ -1,6 +1,6 @@
 // A concept's page: its live picture, its question and the learner's progress.
 
-import { html, render, signal } from "../lib/html.js";
+import { effect, html, render, signal } from "../lib/html.js";
 import { setRewordedSentences } from "../inspector/values.js";
 import { setFieldLabels } from "../marks/field_labels.js";
 import { EmbeddedFeed } from "../sharing/embedded_feed.js";
@@ -29,6 +29,7 @@ function start(root, data, kernel) {
   const desk = new Desk(data, kernel);
   desk.inspecting = signal(false);
   const prediction = new Prediction(desk, data.question, progress.answers[data.concept]);
+  effect(() => root.classList.toggle("revealed", prediction.revealed.value));
   const record = (choice) => {
     progress.answers[data.concept] ??= choice;
     markProgress(progress);
@@ -56,8 +57,7 @@ async function loadTraces(prediction, data, pictures) {
     return;
   }
   startLoop(desk, pictures, desk.feed);
-  prediction.picture.value = "ready";
-  prediction.play(data.question.from_ns);
+  prediction.begin();
 }
 
 /** Scrolls the sidebar, but not the page. */

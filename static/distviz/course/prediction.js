@@ -36,7 +36,13 @@ export class Prediction {
     this.choice.value = key;
     this.#limit();
     if (this.picture.peek() === "ready") this.play(this.question.pause_ns);
-    else this.reveal();
+    else if (this.picture.peek() !== "loading") this.reveal();
+  }
+
+  /** Starts playback once the traces are there. A learner may have chosen, or skipped to the outcome, while they were loading. */
+  begin() {
+    this.picture.value = "ready";
+    if (this.desk.cursor.peek() < this.question.until_ns) this.play(this.question.from_ns);
   }
 
   /** Skips to the outcome. */
