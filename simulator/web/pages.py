@@ -37,7 +37,7 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
                  "system": SYSTEM, "system_module": its own module in the browser (see system_modules.py) | null,
                  "t_ns": int | null, "scenario": CARD | null, "beats": [BEAT, ...], "first": [SEGMENT | null, ...] (by lane),
                  "trial": what a comparison begins with, see runs/comparison_lanes.py | null,
-                 "challenge": what the run was begun for, see challenges/presentation.py | null,
+                 "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see concept_links.py,
                  and for a built-in scenario "story_of", "next" and "concept": see course/next_step.py}
 
 compare_new.html    GET /compare/new/?scenario=<key> or ?recording=<key> (then page_data.document is given)   the script posts to /api/comparisons/

@@ -95,7 +95,7 @@ def test_a_saved_scenario_is_found_by_its_tags_and_only_by_its_owner(visitor, cl
     assert searched(visitor, "en", ["分片", "week 3"]) == {"分片": [mine.key], "week 3": [mine.key]}
     assert searched(client_of(person("ada")), "en", ["sharding"]) == {"sharding": []}
     page = visitor.get(f"/scenarios/{mine.key}/").content.decode()
-    assert '?q=Sharding#find">Sharding</a>' in page and '?q=week%20%3C3%3E#find">week &lt;3&gt;</a>' in page
+    assert 'href="/learn/sharding/"' in page and '?q=week%20%3C3%3E#find">week &lt;3&gt;</a>' in page
 
 
 def test_every_scenario_has_a_summary_and_known_concepts():

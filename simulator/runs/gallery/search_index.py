@@ -44,9 +44,3 @@ def scenario_entries(who: Who) -> list[ScenarioEntry]:
     texts = catalogue.texts(who)
     rows = visible(who, Scenario.objects.all()).values_list("key", KeyTransform("system", "document"), KeyTransform("concepts", "document"))
     return [{"key": key, "system": system, "tags": tags or [], "text": texts.get(key, "")} for key, system, tags in rows]
-
-
-def tag_titles(tags: list[str]) -> list[str]:
-    """The tags of a scenario as they are shown: a concept by its term in the current language, any other tag as it is."""
-    known = concepts()
-    return [in_language(known[tag].terms, get_language() or "en")[0] if tag in known else tag for tag in tags]

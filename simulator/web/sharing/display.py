@@ -8,6 +8,7 @@ from simulator.runs.access import Who
 from simulator.runs.models import Comparison, Run
 from simulator.runs.runs.reworded import reworded_sentences
 from simulator.web import shown
+from simulator.web.concept_links import with_concepts
 from simulator.web.context import STRANGER
 from simulator.web.runs.beats import stage_beats
 from simulator.web.system_modules import system_module
@@ -30,13 +31,13 @@ def data(item: Run | Comparison, lanes: Sequence[Run]) -> dict[str, Any]:
     runs = [shown.run(lane, ANONYMOUS) for lane in lanes]
     system = shown.system(runs[0]["system"])
     comparison = shown.brief_comparison(item, ANONYMOUS) if isinstance(item, Comparison) else None
-    return {
+    return with_concepts(lanes[0], {
         "who": STRANGER, "read_only": True, "runs": runs, "comparison": comparison, "trial": None, "t_ns": None,
         "system": system and {name: value for name, value in system.items() if name not in UNSEEN},
         "reworded": reworded_sentences(runs[0]["system"]),
         "system_module": system_module(runs[0]["system"]), "scenario": shown.told_by(lanes[0], ANONYMOUS),
         "beats": [] if any(run["outdated"] for run in runs) else stage_beats(lanes, item if isinstance(item, Comparison) else None, ANONYMOUS),
-    }
+    })
 
 
 def title_of(item: Run | Comparison) -> str:

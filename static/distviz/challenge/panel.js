@@ -5,6 +5,7 @@ import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { HandIn } from "./hand_in.js";
 import { useVerdict } from "./verdict.js";
+import { Linked } from "../stage/concepts.js";
 
 const WIDE = "(min-width: 1100px)";
 
@@ -21,10 +22,10 @@ function Panel({ desk, challenge }) {
   return html`<section class=${`story challenge-panel ${verdict?.met ? "solved" : ""}`} aria-label=${t("Challenge")}>
     <details open=${open}>
       <summary>${challenge.title} <small>${verdict ? t("{met} of {count} met", { met, count: goals.length }) : t("Goals are checked when the run finishes.")}</small></summary>
-      <p class="challenge-text">${challenge.text}</p>
+      <p class="challenge-text"><${Linked} desk=${desk} text=${challenge.text} /></p>
       <${Findings} challenge=${challenge} verdict=${verdict} />
       ${challenge.answers.length > 0 && html`<${Answer} challenge=${challenge} answer=${answer} setAnswer=${setAnswer} />`}
-      ${!verdict?.met && html`<${Hints} hints=${challenge.hints} />`}
+      ${!verdict?.met && html`<${Hints} desk=${desk} hints=${challenge.hints} />`}
     </details>
     ${refused && html`<p class="note error" role="alert">${refused}</p>`}
     <div role="status">${verdict?.met && html`<p class="challenge-won">${icon("check")} ${t("Solved!")}</p><p class="challenge-text">${verdict.lesson}</p>`}</div>
@@ -51,11 +52,11 @@ function Answer({ challenge, answer, setAnswer }) {
     </select></div>`;
 }
 
-function Hints({ hints }) {
+function Hints({ desk, hints }) {
   const [opened, setOpened] = useState(0);
   if (!hints.length) return null;
   return html`<div class="challenge-hints-open" aria-live="polite">
-    ${hints.slice(0, opened).map((hint) => html`<p class="challenge-hint">${hint}</p>`)}
+    ${hints.slice(0, opened).map((hint) => html`<p class="challenge-hint"><${Linked} desk=${desk} text=${hint} /></p>`)}
     ${opened < hints.length && html`<button type="button" class="button small" onClick=${() => setOpened(opened + 1)}>${t("Hint {number} of {count}", { number: opened + 1, count: hints.length })}</button>`}
   </div>`;
 }

@@ -4,11 +4,19 @@ import { moment, number } from "../lib/format.js";
 import { html } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { operationWords, outcomeWords } from "../spacetime/descriptions.js";
+import { conceptTarget, conceptUrl } from "../lib/concept_links.js";
 
 const LISTED_AT_MOST = 300;
 const COUNTED = ["register", "set"]; // what is read stale there, or lost
 const ANSWERED = ["read", "propose", "dequeue", "drain", "poll"];
 const OF_LOGS = ["exactly_once", "at_least_once", "at_most_once", "in_order", "one_log"];
+const CONCEPTS = {
+  linearizable: "linearizability", sequential: "sequential-consistency", causal: "causal-consistency", convergence: "eventual-consistency",
+  read_your_writes: "session-guarantees", monotonic_reads: "session-guarantees", monotonic_writes: "session-guarantees", writes_follow_reads: "session-guarantees",
+  exactly_once: "delivery-semantics", at_least_once: "at-least-once", at_most_once: "at-most-once", in_order: "delivery-semantics", one_log: "kafka",
+  "strict-serializable": "serializability", serializable: "serializability", "snapshot-isolation": "snapshot-isolation",
+  "repeatable-read": "isolation-level", "read-committed": "read-committed", "read-uncommitted": "isolation-level",
+};
 export const SIGNS = { yes: "✓", no: "✗", unknown: "?" };
 export const TONES = { yes: "ok", no: "failed", unknown: "unknown" };
 
@@ -39,7 +47,8 @@ function Row({ row, open, toggle }) {
   const shown = open === model;
   const label = conflict ? t("Counterexample ({count})", { count: number(ids.length) }) : t("Valid order ({count})", { count: number(ids.length) });
   const head = conflict ? t("{title}: minimal counterexample", { title }) : t("{title}: a valid order", { title });
-  return html`<tr><th scope="row">${title}<small>${meaning(model)}</small></th>
+  const url = CONCEPTS[model] && conceptUrl(CONCEPTS[model]);
+  return html`<tr><th scope="row">${url ? html`<a class="term" href=${url} target=${conceptTarget}>${title}</a>` : title}<small>${meaning(model)}</small></th>
     <td><span class="tag ${TONES[verdict]}">${verdictWords(verdict)}</span></td>
     <td>${said}${conflict && !smallest && html` <span class="quiet-text">${t("A smaller counterexample may exist.")}</span>`}</td>
     <td>${ids.length > 0 && html`<button type="button" class="button small" aria-label=${`${title}: ${label}`} aria-pressed=${shown ? "true" : "false"} onClick=${() => toggle(model, head, ids)}>${label}</button>`}</td></tr>`;

@@ -81,10 +81,16 @@ function show(place, lines, passes, found) {
   matches.hidden = found === null || shown.length === 0;
   if (!matches.hidden) {
     matches.querySelector("ul").append(...shown.map((line) => line.element));
-    matches.querySelector("dl").replaceChildren(...found.concepts.flatMap(({ title, definition }) => [
-      Object.assign(document.createElement("dt"), { textContent: title }),
+    matches.querySelector("dl").replaceChildren(...found.concepts.flatMap(({ url, title, definition }) => [
+      termOf(url, title),
       Object.assign(document.createElement("dd"), { textContent: definition }),
     ]));
   }
   place.querySelector(".empty").hidden = shown.length > 0;
+}
+
+function termOf(url, title) {
+  const term = document.createElement("dt");
+  term.append(url ? Object.assign(document.createElement("a"), { href: url, textContent: title }) : title);
+  return term;
 }

@@ -1,5 +1,7 @@
 // Ranks scenarios for a query. A term of the glossary finds the scenarios tagged with its concept; other words search the texts.
 
+import { conceptUrl } from "../lib/concept_links.js";
+
 const SCORE = { start: 160, tag: 100, system: 50, title: 30, summary: 12, heading: 8, text: 4 };
 const PARTIAL = 0.4; // the weight of a concept that a word only begins, or is only a part of
 const STOP_WORDS = new Set("a an and are do does how in is of on or the to versus vs what why with 的 和 与 是 什 么".split(" "));
@@ -20,7 +22,7 @@ function stem(word) {
 const padded = (words) => ` ${words.join(" ")} `;
 
 /** `concepts`: {key: {title, definition, terms, start, systems}}. `scenarios`: [{key, system, tags, title, summary, heading, text}].
- *  Returns search(query) -> {concepts: those that the query names, scenarios: the matches, best first}. */
+ *  Returns search(query) -> {concepts: those that the query names, each with its `url`, scenarios: the matches, best first}. */
 export function searcher(concepts, scenarios) {
   const terms = Object.entries(concepts).flatMap(([key, concept]) => concept.terms.map((term) => ({ key, words: tokens(term) })));
   const byTerm = new Map(terms.map(({ key, words }) => [words.join(""), key])); // without spaces: "fail over" is "failover"
@@ -49,7 +51,7 @@ export function searcher(concepts, scenarios) {
     const scored = entries.map((entry) => ({ scenario: entry.scenario, scores: scorers.map((score) => score(entry)) }));
     const total = ({ scores }) => scores.reduce((sum, score) => sum + score, 0);
     return {
-      concepts: [...new Set(parts.filter((part) => part.concept).map((part) => concepts[part.concept]))],
+      concepts: [...new Set(parts.filter((part) => part.concept).map((part) => part.concept))].map((key) => ({ ...concepts[key], url: conceptUrl(key) })),
       scenarios: scored.filter(({ scores }) => scores.length && scores.every(Boolean)).sort((a, b) => total(b) - total(a))
         .map(({ scenario }) => scenario),
     };

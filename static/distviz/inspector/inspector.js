@@ -33,8 +33,8 @@ export function Inspector({ desk, open }) {
     </header>
     <div class="inspector-body" tabindex="0" role="group" aria-label=${title}>
       ${!changeLast && changed}
+      ${!selection && html`<${ScenarioConcepts} desk=${desk} />`}
       <${desk.kernel.Body} desk=${desk} selection=${selection} t_ns=${t_ns} version=${version} />
-      ${changeLast && changed}
-      ${!selection && html`<${ScenarioConcepts} desk=${desk} />`}</div>
+      ${changeLast && changed}</div>
   </aside>`;
 }

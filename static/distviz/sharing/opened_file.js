@@ -2,6 +2,9 @@
 
 import { urlSeconds } from "../lib/format.js";
 import { EmbeddedFeed } from "./embedded_feed.js";
+import { setConceptUrl } from "../lib/concept_links.js";
+
+setConceptUrl(null); // a file has no course beside it
 
 /** `start`: the entry point of the kernel's stage; `own`: the system's module, if it has one. */
 export function open(start, own) {

@@ -4,6 +4,7 @@ import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from "../
 import { keyLabel } from "../lib/keys.js";
 import { t } from "../lib/text.js";
 import { commands, selected, targetCommands } from "./commands.js";
+import { useConceptCommands } from "./concepts.js";
 
 const SHOWN = 12;
 
@@ -16,8 +17,8 @@ function OpenPalette({ desk, acting }) {
   const [query, setQuery] = useState("");
   const [pointed, setAt] = useState(null);
   const all = useMemo(() => everything(desk, acting), []);
-  const found = useMemo(() => matching(all, query), [query]);
-  const at = pointed ?? found.findIndex(({ reason }) => !reason); // what cannot be done is not proposed
+  const found = [...useMemo(() => matching(all, query), [query]), ...useConceptCommands(desk, query)];
+  const at = pointed ?? proposed(found);
   useLayoutEffect(() => dialog.current.showModal(), []);
   const close = () => (desk.dialog.value = null);
   const run = (command) => {
@@ -44,6 +45,12 @@ function OpenPalette({ desk, acting }) {
     </ul>
     ${found.length === 0 && html`<p class="quiet-text palette-none">${t("No matching commands.")}</p>`}
   </dialog>`;
+}
+
+/** The first command that can be run. A concept does not stand in for a matching command that is unavailable. */
+function proposed(found) {
+  const at = found.findIndex(({ reason }) => !reason);
+  return at > 0 && found[at].key.startsWith("concept-") ? -1 : at;
 }
 
 function Row({ id, command, chosen, run, point }) {

@@ -50,6 +50,7 @@ export function start(root, data, kernel) {
   setRewordedSentences(data.reworded);
   const desk = new Desk(kernel.prepare?.(data) ?? data, kernel);
   desk.inspecting = signal(matchMedia(WIDE).matches);
+  desk.concepts = data.concepts;
   desk.moreControls = signal(false); // on a small screen: see style/stage_small.css
   desk.story = new Story(desk, data.beats ?? [], data);
   const asked = data.asked ?? new URLSearchParams(location.search);

@@ -12,6 +12,7 @@ import { actionAt } from "../../../stage/actions.js";
 import { More } from "../editor/panel.js";
 import { Setting } from "../editor/setting.js";
 import { FileButton } from "./start.js";
+import { Linked, ScenarioConcepts } from "../../../stage/concepts.js";
 
 const SystemOptions = new LazyModule(() => import("../editor/all_options.js")).component("SystemOptions");
 const Calibration = new LazyModule(() => import("../calibration.js")).component("Calibration");
@@ -23,9 +24,10 @@ export function SystemPanel({ workbench }) {
   const frame = { root: {}, get: (path) => (path === "run" ? form.document.value : form.get(inner(path))), set: (path, value) => form.set(inner(path), value), errorAt: (path) => form.errorAt(inner(path)), touch: () => {} };
   return html`${desk.blank && html`<${Steps} />`}
     ${calibration && html`<${Calibration} calibration=${calibration} changed=${workbench.edited} />`}
-    ${!desk.story.beats.length && desk.scenario?.text && html`<${More} View=${() => html`<p class="inspector-text">${desk.scenario.text}</p>`} title=${t("About this scenario")} />`}
+    ${!desk.story.beats.length && desk.scenario?.text && html`<${More} View=${() => html`<p class="inspector-text"><${Linked} desk=${desk} text=${desk.scenario.text} /></p>`} title=${t("About this scenario")} />`}
     <${Changed} lanes=${desk.lanes.value} most=${4} />
     <${Faults} workbench=${workbench} />
+    ${!workbench.edited && html`<${ScenarioConcepts} desk=${desk} />`}
     <section class="diagram-settings" aria-label=${t("Settings")}>
       ${["duration_s", "seed"].map((field) => html`<${Setting} key=${field} form=${frame} node=${{ properties: FRAME }} path="run" field=${field} />`)}
       <${More} View=${SystemOptions} given=${{ form }} title=${t("SLO, zones, threats and more")} />
