@@ -47,4 +47,4 @@ def test_staff_write_a_scenario_run_it_and_put_it_on_the_home_page(staff):
     page.goto("/admin/runs/scenario/home/")
     page.get_by_role("listitem").filter(has_text="Default selection").get_by_role("button", name="Restore this version").last.click()
     page.get_by_role("link", name="View the home page").click()
-    expect(page.get_by_role("article").last).to_contain_text("One key, two answers")
+    expect(page.get_by_role("article").last).to_contain_text("Can two clients out of twenty")

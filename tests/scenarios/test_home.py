@@ -2,10 +2,11 @@
 
 import re
 from pathlib import Path
+from typing import get_args
 
 import pytest
 
-from simulator.scenarios.home import home
+from simulator.scenarios.home import Picture, home
 from tests.builtin import builtin
 
 MOMENTS = Path(__file__).resolve().parents[2] / "static" / "distviz" / "home" / "moments.svg"
@@ -15,7 +16,8 @@ CHINESE = re.compile("[\u4e00-\u9fff]")
 def test_six_distinct_scenarios_are_featured():
     featured = home().featured
     assert len(featured) == len({item.scenario for item in featured}) == len({item.picture for item in featured}) == 6
-    assert {item.scenario for item in featured} <= set(builtin())
+    systems = {builtin()[item.scenario].system for item in featured}
+    assert len(systems) == 6 and systems >= {"replicated_log", "map_reduce", "architecture", "edge", "federated_learning"}
 
 
 @pytest.mark.parametrize("item", [home().demonstration, *home().featured], ids=lambda item: item.scenario)
@@ -26,7 +28,7 @@ def test_question_mark_in_both_languages(item):
 
 def test_illustrations_exist():
     drawn = set(re.findall(r'<symbol id="([\w-]+)"', MOMENTS.read_text(encoding="utf-8")))
-    assert drawn == {item.picture for item in home().featured}
+    assert drawn == set(get_args(Picture))
 
 
 def test_demo_uses_lanes_suggested_by_its_scenario():

@@ -1,4 +1,4 @@
-"""With a retention period, My runs shows when a run will be deleted, and a button or a REST call keeps it."""
+"""With a retention period, My work shows when a run will be deleted, and a button or a REST call keeps it."""
 
 import re
 

@@ -9,6 +9,8 @@ import { FormState } from "../setup/form_state.js";
 import { BilingualField, toBilingual, isEmpty } from "./texts.js";
 
 const PICTURES = {
+  "consumer-lag": t("Consumer lag"), straggler: t("Straggler"), "syn-flood": t("SYN flood"), "thundering-herd": t("Thundering herd"),
+  "poisoned-model": t("Model poisoning"),
   "two-leaders": t("Two leaders"), "lost-write": t("A lost write"), "in-doubt": t("In doubt"),
   overload: t("Overload"), "lost-rack": t("Rack failure"), "two-answers": t("Conflicting replies"),
 };

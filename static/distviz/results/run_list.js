@@ -1,4 +1,4 @@
-// My runs: the table comes from the server; here it gets its tree of branches, its progress and its tools.
+// My work: the table comes from the server; here it gets its tree of branches, its progress and its tools.
 
 import { t } from "../lib/text.js";
 import { moment, span } from "../lib/format.js";

@@ -83,5 +83,5 @@ function confirmCopied(desk) {
 }
 
 async function unlist(desk) {
-  if (await setVisibility(desk, "unlisted")) desk.toast(t("Anyone with the link can now see this run. You can change that under My runs."));
+  if (await setVisibility(desk, "unlisted")) desk.toast(t("Anyone with the link can now see this run. You can change that under My work."));
 }
