@@ -6,11 +6,11 @@ from playwright.sync_api import expect
 from tests.front.fake_cluster import FakeCluster
 
 PLACED = """async ([workers, width, height]) => {
-  const { arrangeGantt, ganttWay } = await import("/static/distviz/systems/map_reduce/layout.js");
+  const { arrangeGantt, ganttRoute } = await import("/static/distviz/systems/map_reduce/layout.js");
   const others = ["client", "master", "master", "file_system"].map((role) => ({ role }));
   const nodes = [...others, ...Array.from({ length: workers }, () => ({ role: "worker" }))];
   const plan = arrangeGantt(nodes, width, height);
-  return plan && { boxes: plan.boxes, chart: plan.chart, way: [...ganttWay(plan, 4, 4 + workers - 1, [width, height]).points] };
+  return plan && { boxes: plan.boxes, chart: plan.chart, way: ganttRoute(plan, 4, 4 + workers - 1).flat() };
 }"""
 TOLD = """async ([attempts, t_ns]) => {
   const { linesOf, parseAttempt, spanAt } = await import("/static/distviz/systems/map_reduce/tasks.js");

@@ -44,7 +44,8 @@ def slot_of(page, files, node):
     box = page.evaluate("""async ([racks, place]) => {
       const { arrangeRacks } = await import("/static/distviz/systems/sharded_files/racks.js");
       const { left, top, width, height } = document.querySelector(".lane-canvas").getBoundingClientRect();
-      const box = arrangeRacks(racks, Math.round(width), Math.round(height)).boxes[place];
+      const { Legend, legendLines } = await import("/static/distviz/pictures/legend.js");
+      const box = arrangeRacks(racks, Math.round(width), new Legend(legendLines(width, height), width, Math.round(height)).y).boxes[place];
       return { x: left + box.x, y: top + box.y, width: box.width };
     }""", [racks, files.index[node]])
     return box["x"], box["y"], box["width"]

@@ -7,7 +7,6 @@ const CHANNEL = 14; // px below the strip, in which messages travel
 const GUTTER = 22; // the same to the left of the workers
 const AXIS = 20;
 const FLOW_LEAST = 96;
-const STEPS = 24;
 
 /** {boxes: one per node, rows: Map from a worker's index to {y, height}, chart, flow, strip: {x, y, width, height}, trunk: {x, y}, the
  *  corner of the wire that connects all nodes}; null if the workers do not fit. `flow` is null unless it is wanted and has room. */
@@ -71,17 +70,8 @@ export function stubOf({ boxes, rows, trunk }, place) {
   return rows.has(place) ? [[x, y + height / 2], [trunk.x, y + height / 2]] : [[x + width / 2, y + height], [x + width / 2, trunk.y]];
 }
 
-/** The path of a message between the nodes a < b. It follows the trunk, so it never crosses text. */
-export function ganttWay(plan, a, b) {
+/** The corners of the path between two nodes. */
+export function ganttRoute(plan, a, b) {
   const corner = plan.rows.has(a) === plan.rows.has(b) ? [] : [[plan.trunk.x, plan.trunk.y]];
-  const corners = [...stubOf(plan, a), ...corner, ...stubOf(plan, b).reverse()];
-  const lengths = corners.slice(1).map(([x, y], leg) => Math.hypot(x - corners[leg][0], y - corners[leg][1]));
-  const total = lengths.reduce((sum, length) => sum + length, 0) || 1;
-  const steps = lengths.map((length) => 1 + Math.floor(((STEPS - lengths.length) * length) / total));
-  steps[1] += STEPS - steps.reduce((sum, count) => sum + count, 0);
-  const points = steps.flatMap((count, leg) => {
-    const [[x0, y0], [x1, y1]] = [corners[leg], corners[leg + 1]];
-    return Array.from({ length: count }, (_, step) => [x0 + ((x1 - x0) * step) / count, y0 + ((y1 - y0) * step) / count]).flat();
-  });
-  return { a, b, points: Float32Array.from([...points, ...corners.at(-1)]) };
+  return [...stubOf(plan, a), ...corner, ...stubOf(plan, b).reverse()];
 }

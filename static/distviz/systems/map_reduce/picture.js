@@ -1,12 +1,11 @@
 // The picture of a MapReduce job: its records from the input to the output files, and a Gantt chart of task attempts per worker.
 
-import { along } from "../../layouts/ways.js";
 import { number, span } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { levelOf } from "../../marks/node.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { Picture as Cards } from "../../pictures/cards.js";
-import { Wires } from "../../pictures/link_layer.js";
+import { RoutedLinks } from "../../pictures/routed_links.js";
 import { displayAt } from "../../trace/display.js";
 import { illsOf } from "../../trace/usual.js";
 import { drawFlow } from "./flow.js";
@@ -14,31 +13,12 @@ import { arrangeFlow } from "./flow_layout.js";
 import { flowState } from "./flow_state.js";
 import { barOf, drawEnded, drawHead, drawRunning, drawScale, drawSquare, headTexts, xOf } from "./gantt.js";
 import { firstFitting } from "./labels.js";
-import { arrangeGantt, ganttWay } from "./layout.js";
+import { arrangeGantt, ganttRoute } from "./layout.js";
 import { flowEntries, ganttEntries, squareEntries } from "./legend.js";
 import { jobTitle } from "./records.js";
 import { drawShuffle, drawTransfers } from "./shuffle.js";
 import { drawLabel, drawTrunk, roleTexts } from "./strip.js";
 import { beginOf, endedOf, linesOf, masterOf, parseAttempt, runningOf, spanAt, stragglersOf } from "./tasks.js";
-
-/** Paths for messages, which share one wire. A single link is drawn only if it has a fault. */
-class Paths extends Wires {
-  constructor(plan, ...more) {
-    super(plan.boxes, ...more, { quiet: true });
-    this.plan = plan;
-    this.known = new Map();
-  }
-
-  between(a, b) {
-    const key = a < b ? `${a}/${b}` : `${b}/${a}`;
-    if (!this.known.has(key)) this.known.set(key, ganttWay(this.plan, Math.min(a, b), Math.max(a, b)));
-    return this.known.get(key);
-  }
-
-  point(a, b, share, out) {
-    return along(this.between(a, b), share, a > b, out, 0);
-  }
-}
 
 /** Falls back to the default picture if there are too many workers for rows. Without sampled records, as in a job of sizes only or
  *  a run stored by an earlier version, the Gantt chart takes all the room. */
@@ -53,6 +33,7 @@ export class Picture extends Cards {
   }
 
   legendLines(width, height) {
+    if (width < 560 && height >= 460) return 5;
     return Math.max(super.legendLines(width, height), width < 900 && height >= 300 ? 3 : 0);
   }
 
@@ -63,7 +44,7 @@ export class Picture extends Cards {
   }
 
   wire(nodes) {
-    return this.plan ? new Paths(this.plan, nodes, this.talk, [this.width, this.height]) : super.wire(nodes);
+    return this.plan ? new RoutedLinks((a, b) => ganttRoute(this.plan, a, b), this.boxes, nodes, this.talk, this.room) : super.wire(nodes);
   }
 
   know({ nodes, t_ns, cut }) {

@@ -15,7 +15,7 @@ export function Blocks({ desk, node }) {
   if (!hasBlocks(node)) return null;
   const list = blocksOf(node.fields);
   return html`<section><h3>${t("Blocks")}</h3>
-    <ul class="plain block-list">${list.slice(0, SHOWN).map(({ block, corrupt, arriving }) => html`<li key=${block}><button type="button" class=${`block-chip hue-${block % 8} ${corrupt ? "corrupt" : ""} ${arriving ? "arriving" : ""}`}
+    <ul class="plain block-list">${list.slice(0, SHOWN).map(({ block, corrupt, arriving }) => html`<li key=${block}><button type="button" class=${`block-chip ${corrupt ? "corrupt" : ""} ${arriving ? "arriving" : ""}`}
       aria-label=${labelOf(block, corrupt, arriving)} title=${labelOf(block, corrupt, arriving)} onClick=${() => desk.select({ block })}>${block}</button></li>`)}
       ${list.length > SHOWN && html`<li class="quiet-text">${t("and {count} more", { count: list.length - SHOWN })}</li>`}</ul></section>`;
 }

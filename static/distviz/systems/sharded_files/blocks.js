@@ -1,13 +1,12 @@
-// The blocks that a node holds, a small square each: in the hue of its number, crossed where it is corrupt, hollow
+// The blocks that a node holds, a small square each: amber or red where replicas are down, crossed where it is corrupt, hollow
 // while it arrives, with a corner where it has moved here, solid where it is the one that is looked for.
 
 import { roundRect, textWidth } from "../../lib/canvas.js";
 import { cross } from "../../marks/badge.js";
-import { hueColour } from "../../marks/hue.js";
 
-const BLOCK = { most: 24, least: 4 };
+const BLOCK = { most: 32, least: 4 };
 /** A number that can be read takes so much room: a digit, what is beside all of them, and their height. */
-const NUMBER = { digit: 7.1, beside: 2.5, height: 14 };
+const NUMBER = { digit: 7.1, beside: 5, height: 14 };
 
 /** [{block, corrupt, arriving}] of what a node shows; null where it shows only how many there are. */
 export function blocksOf({ blocks, corrupt, arriving }) {
@@ -24,8 +23,9 @@ function listOf(value) {
 }
 
 /** Draw `list` (see `blocksOf`) into a box, small enough for `most` of them; digits: of the longest number of a block; chosen: the block
- *  that is looked for, or undefined; moved: Set of those that have moved here, or undefined. Returns false where there is no room. */
-export function drawBlocks(context, box, list, { chosen, moved, most, digits }, theme) {
+ *  that is looked for, or undefined; moved: Set of those that have moved here, or undefined; risks: see `blocksAtRisk`.
+ *  Returns false where there is no room. */
+export function drawBlocks(context, box, list, { chosen, moved, most, digits, risks }, theme) {
   const grid = blockGrid(most, box, digits);
   if (!grid) return false;
   const alpha = context.globalAlpha;
@@ -35,22 +35,22 @@ export function drawBlocks(context, box, list, { chosen, moved, most, digits }, 
   list.forEach((one, nth) => {
     const place = blockBox(grid, nth);
     context.globalAlpha = chosen === undefined || chosen === one.block ? alpha : alpha * 0.45;
-    const here = moved?.has(one.block) ?? false;
-    drawBlock(context, place, one, { chosen: chosen === one.block, moved: here, numbered: grid.numbered }, theme);
-    if (here) corner(context, place, theme);
+    drawBlock(context, place, { ...one, chosen: chosen === one.block, moved: moved?.has(one.block), risk: risks.get(one.block), numbered: grid.numbered }, theme);
   });
   context.globalAlpha = alpha;
   context.textAlign = "left";
   return true;
 }
 
-function drawBlock(context, { x, y, width, height }, { block, corrupt, arriving }, { chosen, moved, numbered }, theme) {
+/** One block, on a slot or in the legend. */
+export function drawBlock(context, { x, y, width, height }, { block, corrupt, arriving, chosen, moved, risk, numbered }, theme) {
   const side = Math.min(width, height);
-  const colour = corrupt ? theme.failed : hueColour(theme, block % theme.hues.length);
+  const colour = corrupt || risk === "missing" ? theme.failed : risk ? theme.hues[1] : moved || arriving ? theme.hues[3] : theme.hues[0];
+  const solid = chosen || (risk === "missing" && !corrupt);
   const alpha = context.globalAlpha;
   roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, side > 8 ? 2.5 : 1);
   context.fillStyle = colour;
-  context.globalAlpha = alpha * (chosen ? 1 : arriving ? 0 : moved || side < 8 ? 0.6 : 0.24);
+  context.globalAlpha = alpha * (solid ? 1 : arriving ? 0 : moved || risk ? 0.55 : side < 8 ? 0.35 : 0.14);
   context.fill();
   context.globalAlpha = alpha;
   context.strokeStyle = chosen ? theme.focus : colour;
@@ -58,10 +58,11 @@ function drawBlock(context, { x, y, width, height }, { block, corrupt, arriving 
   if (arriving) context.setLineDash([2, 2]);
   if (side >= 5) context.stroke();
   context.setLineDash([]);
+  if (moved) corner(context, { x, y, width, height }, theme);
   if (corrupt) return cross(context, x + width / 2, y + height / 2, side * 0.26, chosen ? theme.ground : theme.failed, side > 8 ? 1.75 : 1.25);
   const text = String(block);
   if (!numbered || textWidth(context, text) > width) return undefined;
-  context.fillStyle = chosen ? theme.ground : theme.ink;
+  context.fillStyle = solid ? theme.ground : theme.ink;
   return context.fillText(text, x + width / 2, y + height / 2 + 0.5);
 }
 

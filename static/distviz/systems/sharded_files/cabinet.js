@@ -9,10 +9,10 @@ import { cross } from "../../marks/badge.js";
 export function drawCabinet(context, { rack, x, y, width, height, head, places }, up, selected, theme) {
   const lost = up === 0;
   roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, head >= 14 ? 8 : 3);
-  context.fillStyle = lost ? theme.stoppedSoft : theme.sunken;
+  context.fillStyle = lost ? theme.failedSoft : theme.sunken;
   context.fill();
-  context.strokeStyle = selected ? theme.focus : lost ? theme.stopped : theme.line;
-  context.lineWidth = selected ? 2 : 1;
+  context.strokeStyle = selected ? theme.focus : lost ? theme.failed : theme.line;
+  context.lineWidth = selected || lost ? 2 : 1;
   if (lost) context.setLineDash([5, 3]);
   context.stroke();
   context.setLineDash([]);
@@ -23,22 +23,23 @@ export function drawCabinet(context, { rack, x, y, width, height, head, places }
 function title(context, { rack, x, right, line }, up, all, theme) {
   let from = x;
   if (up === 0) {
-    cross(context, from + 4, line, 3.5, theme.stopped, 1.75);
+    cross(context, from + 4, line, 3.5, theme.failed, 1.75);
     from += 13;
   }
   context.textBaseline = "middle";
   context.textAlign = "left";
   context.font = `600 11px ${theme.font}`;
-  context.fillStyle = theme.ink2;
+  context.fillStyle = up ? theme.ink2 : theme.failed;
   const name = fitText(context, t("Rack {number}", { number: rack }), right - from);
   context.fillText(name, from, line);
   const room = right - from - textWidth(context, name) - 8;
   if (up === all) return;
-  context.font = `500 11px ${theme.font}`;
-  context.fillStyle = theme.ink3;
+  context.font = `600 11px ${theme.font}`;
+  context.fillStyle = theme.failed;
   context.textAlign = "right";
-  const words = t("{up} of {all} up", { up: number(up), all: number(all) });
-  if (textWidth(context, words) <= room) context.fillText(words, right, line);
+  const texts = up ? [t("{up} of {all} up", { up: number(up), all: number(all) })] : [t("the whole rack is down"), t("down")];
+  const words = texts.find((text) => textWidth(context, text) <= room);
+  if (words) context.fillText(words, right, line);
   context.textAlign = "left";
 }
 
@@ -46,7 +47,7 @@ function small(context, { rack, x, line, width }, lost, theme) {
   context.font = `600 11px ${theme.font}`;
   context.textAlign = "center";
   context.textBaseline = "middle";
-  context.fillStyle = lost ? theme.stopped : theme.ink3;
+  context.fillStyle = lost ? theme.failed : theme.ink3;
   const text = String(rack);
   if (textWidth(context, text) <= width - 2) context.fillText(text, x, line);
   context.textAlign = "left";

@@ -3,30 +3,28 @@
 /** Least size of a slot that is drawn with this much detail: every block, a bar, a cell of a heat map. */
 export const SLOTS = { blocks: [104, 38], bar: [62, 17], cell: [2, 2] };
 
-const MOST = { blocks: [320, 118], bar: [176, 30], cell: [46, 30] };
+const MOST = { blocks: [420, 150], bar: [176, 30], cell: [46, 30] };
 const RANK = { blocks: 20, bar: 10, cell: 0 };
 const GAP = { blocks: 6, bar: 4, cell: 2 };
-const CARD = { most: 236, least: 112, low: 44, high: 96 };
-const ENOUGH = [150, 76]; // a larger card is drawn larger
+const CARD = { most: 236, least: 112, low: 34, high: 60 };
 const SMALL = { width: 58, height: 24 };
 const CELL = 12;
 const APART = 10;
 const CARDS_UP_TO = 120;
-const FOOT = 14; // room for a line of text
 
-/** {level, boxes: [{x, y, width, height}] in the order of the nodes, cabinets: [{rack, places, x, y, width, height, head}],
- *  foot: where the band above the cabinets ends}. `rackOf`: the rack of each node, null of those that stand in none. */
+/** {level, boxes: [{x, y, width, height}] in the order of the nodes, cabinets: [{rack, places, x, y, width, height, head, riser}],
+ *  bus: the y of the wire above the cabinets}. `rackOf`: the rack of each node, null of those that stand in none. */
 export function arrangeRacks(rackOf, width, height) {
-  const margin = width < 560 ? 8 : 16;
+  const margin = width < 560 ? 12 : 18;
   const places = rackOf.map((_, place) => place);
-  const area = { x: margin, y: margin, width: width - 2 * margin, height: height - margin - Math.max(margin, FOOT) };
+  const area = { x: margin, y: 8, width: width - 2 * margin, height: height - 12 };
   const boxes = [];
   const band = above(places.filter((place) => rackOf[place] === null), area, boxes, places.length <= CARDS_UP_TO);
-  const gap = band ? Math.max(18, Math.min(64, height * 0.07)) : 0;
+  const gap = band ? Math.max(22, Math.min(40, height * 0.07)) : 8;
   const groups = grouped(rackOf);
   const rest = { ...area, y: area.y + band + gap, height: area.height - band - gap };
   const plan = best(groups.length, Math.max(...groups.map(([, among]) => among.length)), rest);
-  return { level: plan.level, boxes, foot: area.y + band, cabinets: groups.map(([rack, among], nth) => cabinet(plan, rest, rack, among, nth, boxes)) };
+  return { level: plan.level, boxes, bus: rest.y - gap / 2, cabinets: groups.map(([rack, among], nth) => cabinet(plan, rest, rack, among, nth, boxes)) };
 }
 
 /** [[rack, places], ...] by the number of the rack. */
@@ -43,12 +41,11 @@ function above(places, area, boxes, roomy) {
   if (!places.length) return 0;
   const { each, width, height, gap } = row(places.length, area, roomy);
   const rows = Math.ceil(places.length / each);
-  const scale = Math.max(1, Math.min(width / ENOUGH[0], height / ENOUGH[1]));
   places.forEach((place, nth) => {
     const line = Math.floor(nth / each);
     const inThis = Math.min(each, places.length - line * each);
     const first = area.x + (area.width - inThis * (width + gap) + gap) / 2;
-    boxes[place] = { x: first + (nth % each) * (width + gap), y: area.y + line * (height + gap), width, height, scale };
+    boxes[place] = { x: first + (nth % each) * (width + gap), y: area.y + line * (height + gap), width, height };
   });
   return rows * (height + gap) - gap;
 }
@@ -58,7 +55,7 @@ function row(count, { width, height }, roomy) {
   for (const rows of roomy ? [1, 2] : [1]) {
     const each = Math.ceil(count / rows);
     const wide = Math.min(CARD.most, (width - APART * (each - 1)) / each);
-    const high = rows > 1 ? CARD.low : Math.max(CARD.low, Math.min(CARD.high, height * 0.2));
+    const high = rows > 1 ? CARD.low : Math.max(CARD.low, Math.min(CARD.high, height * 0.135));
     if (wide >= CARD.least && rows * high < height * 0.3) return { each, width: wide, height: high, gap: APART };
   }
   const gap = 6;
@@ -107,7 +104,7 @@ function cabinet({ columns, rows, across, down, width, height, gap, pad, head, a
   places.forEach((place, slot) => {
     boxes[place] = { x: x + pad + (slot % across) * (width + gap), y: y + head + Math.floor(slot / across) * (height + gap), width, height };
   });
-  return { rack, places, x, y, width: size[0], height: size[1], head };
+  return { rack, places, x, y, width: size[0], height: size[1], head, riser: x - apart / 2 };
 }
 
 /** The cabinet at a point, or null. */

@@ -14,14 +14,19 @@ import { movedSince } from "./moved.js";
 import { apartFrom } from "../../trace/parted.js";
 import { illsOf } from "../../trace/usual.js";
 import { Picture as Cards } from "../../pictures/cards.js";
-import { Wires } from "../../pictures/link_layer.js";
+import { RoutedLinks } from "../../pictures/routed_links.js";
+import { markEntry, shortNameEntry } from "../../marks/legend_entries.js";
+import { drawCabling, routeBetween } from "./cabling.js";
+import { rackEntries } from "./legend.js";
+import { blocksAtRisk, leaseText, replicationOf } from "./replicas.js";
+import { drawRoleCard, hasRoleCard, isSplitBrain } from "./role_card.js";
 
 export { adapt } from "./adapter.js";
 
 const CUTS_DRAWN = 12;
 const FEW_MESSAGES = 40;
+const NAMED_UP_TO = 10; // with more nodes, the symbols and labels of messages would crowd the bus
 const NEAR_PX = 7;
-const BAR_LEAST = 78;
 
 /** As the picture of any actor system; nodes that stand in no rack are cards, and where none does it is that picture. */
 export class Picture extends Cards {
@@ -32,7 +37,7 @@ export class Picture extends Cards {
   }
 
   wire(nodes) {
-    return this.plan ? new Wires(this.boxes, nodes, this.talk, [this.width, this.height], { quiet: true }) : super.wire(nodes);
+    return this.plan ? new RoutedLinks((a, b) => routeBetween(this.plan, a, b), this.boxes, nodes, this.talk, this.room) : super.wire(nodes);
   }
 
   know(shown, { store }) {
@@ -41,23 +46,50 @@ export class Picture extends Cards {
       this.most = this.plan?.level === "blocks" ? mostBlocks(shown.nodes) : 0;
       this.digits = this.most ? digitsOf(shown.nodes) : 0;
       this.scale = this.plan && this.plan.level !== "blocks" ? scaleOf(shown.nodes) : 1;
-      this.couriers.tiny = this.plan?.level === "cell";
+      this.couriers.tiny = this.plan !== null && shown.nodes.length > NAMED_UP_TO;
+      this.#assess(shown, store);
     }
     this.moved = movedSince(store, shown)?.marked ?? null;
     if (this.cut !== shown.cut) Object.assign(this, { cut: shown.cut, apart: apartFrom(shown.nodes, shown.cut) });
   }
 
-  particulars(node, place, { block }) {
-    if (!this.#isSlot(place)) return {};
-    return { live: this.live[node.id], chosen: block, moved: this.moved?.get(node.id), most: this.most, digits: this.digits, scale: this.scale, apart: this.apart.has(node.id) };
+  /** `risks` stays the same object while it has the same content, so that slots are not redrawn. */
+  #assess({ nodes }, { config }) {
+    const lost = countOf(headOf(nodes)?.fields.lost);
+    this.replication = replicationOf(config);
+    const risks = this.most ? blocksAtRisk(nodes, this.replication, lost === null || lost > 0) : new Map();
+    if (risks.size !== this.risks?.size || [...risks].some(([block, risk]) => this.risks.get(block) !== risk)) this.risks = risks;
+    this.splitBrain = isSplitBrain(nodes);
+    this.slots = nodes.filter((_, place) => this.#isSlot(place)).map((node) => ({ ...node, ills: illsOf(node, this.usual.get(node.id)), live: this.live[node.id] }));
+  }
+
+  particulars(node, place, { block, t_ns, state_ns = t_ns }) {
+    if (!this.#isSlot(place)) return { splitBrain: this.splitBrain };
+    const { most, digits, scale, risks } = this;
+    return { live: this.live[node.id], chosen: block, moved: this.moved?.get(node.id), most, digits, scale, risks, lease: leaseText(node, state_ns), apart: this.apart.has(node.id) };
+  }
+
+  legend({ cut }) {
+    if (!this.plan) return [];
+    const { risks, replication, scale, plan: { level } } = this;
+    const apart = this.slots.some(({ id }) => this.apart.has(id));
+    return [...rackEntries(this.slots, { level, risks, replication, scale, moved: this.moved?.size > 0, apart }), cut.length > CUTS_DRAWN && markEntry("cut")];
+  }
+
+  /** Messages and their labels stay outside the racks, except for the dots of a large cluster. */
+  textAreas() {
+    return (this.plan?.cabinets ?? []).map((cabinet) => (this.plan.level === "cell" ? { ...cabinet, x: cabinet.x + 4, width: cabinet.width - 8, height: cabinet.head } : cabinet));
   }
 
   reachOf(box, place) {
-    return this.#isSlot(place) ? 0.5 : super.reachOf(box, place);
+    return this.#isSlot(place) || (this.plan && hasRoleCard(box)) ? 0.5 : super.reachOf(box, place);
   }
 
   drawOne(context, box, view, place) {
-    if (this.#isSlot(place)) drawSlot(context, box, this.plan.level, view, this.theme);
+    if (this.#isSlot(place)) {
+      const shortened = drawSlot(context, box, this.plan.level, view, this.theme) || this.plan.level === "bar";
+      this.nodeEntries[place] = shortened ? [shortNameEntry(view.node)] : [];
+    } else if (this.plan && hasRoleCard(box)) drawRoleCard(context, box, view, this.theme);
     else super.drawOne(context, box, view, place);
   }
 
@@ -74,20 +106,10 @@ export class Picture extends Cards {
     const { nodes, index, cut, links } = shown;
     const up = this.#upIn(nodes);
     this.plan.cabinets.forEach((cabinet, nth) => drawCabinet(context, cabinet, up[nth], rack === cabinet.rack, this.theme));
+    drawCabling(context, this.plan, this.theme);
     this.wires.draw(context, { index, cut: cut.length > CUTS_DRAWN ? [] : cut, links }, marked, this.theme);
     if (cut.length > CUTS_DRAWN) this.#chips(context, nodes);
-    if (this.scale < 1 && hasBars(this.plan, this.boxes)) this.#legend(context);
     return undefined;
-  }
-
-  /** What a full bar stands for, where it is not a full node. */
-  #legend(context) {
-    context.font = `400 11px ${this.theme.font}`;
-    context.textAlign = "right";
-    context.textBaseline = "alphabetic";
-    context.fillStyle = this.theme.ink3;
-    context.fillText(t("a full bar means {share} of a node's capacity", { share: percent(this.scale) }), this.width - 10, this.height - 3);
-    context.textAlign = "left";
   }
 
   /** A chip at every cabinet, and at every card, of which all nodes are cut off from the others. */
@@ -103,9 +125,8 @@ export class Picture extends Cards {
     return this.plan !== null && this.racked[place] !== null;
   }
 
-  drawTimers(context, shown, timers) {
-    const cards = this.plan ? new Map([...timers].filter(([id]) => !this.#isSlot(shown.index.get(id)))) : timers;
-    super.drawTimers(context, shown, cards);
+  drawTimers(context, shown, timers, now_ns) {
+    if (!this.plan) super.drawTimers(context, shown, timers, now_ns);
   }
 
   /** What is at a point: as `Cards.hit`, or {node, block: its number}, or {rack: its number, nodes: ids}. */
@@ -146,11 +167,6 @@ export class Picture extends Cards {
     ];
     return `${node}: ${words.filter(Boolean).join(t(", "))}`;
   }
-}
-
-/** Whether there are bars to be explained: narrow slots have room for numbers alone. */
-function hasBars({ level, cabinets }, boxes) {
-  return level === "cell" || boxes[cabinets[0].places[0]].width >= BAR_LEAST;
 }
 
 /** How many blocks there is room for in every slot: as many as the fullest node holds, and a few more. */

@@ -6,6 +6,7 @@ import { t } from "../../lib/text.js";
 import { cross, hatch } from "../../marks/badge.js";
 import { blocksOf, drawBlocks } from "./blocks.js";
 import { badges, condition } from "../../marks/node.js";
+import { countText, unitOf } from "./replicas.js";
 import { shortId } from "../../marks/value.js";
 
 const NEARLY_FULL = 0.9;
@@ -47,14 +48,16 @@ export function blockArea({ x, y, width, height }) {
 }
 
 /** Draw `view` = {node, ills, live: "stale", ..., chosen: a block, moved: Set, most: blocks in any slot, digits: of their numbers,
- *  scale: the share at which a bar is full, selected, hovered, apart: it is cut off} at `level`. */
+ *  scale: the share at which a bar is full, selected, hovered, apart: it is cut off, risks: see `blocksAtRisk`, lease: see `leaseText`}
+ *  at `level`. Returns whether the node's name was shortened. */
 export function drawSlot(context, box, level, view, theme) {
   context.globalAlpha = view.node.state === "removed" ? 0.35 : 1;
-  ({ blocks: drawFull, bar: drawBar, cell: drawCell })[level](context, box, view, theme);
+  const shortened = ({ blocks: drawFull, bar: drawBar, cell: drawCell })[level](context, box, view, theme);
   context.globalAlpha = 1;
   if (view.apart) edge(context, box, theme.failed, level === "cell" ? 1.25 : 1.5, [3, 2]);
   if (level === "bar" && view.chosen !== undefined && view.node.fields.blocks?.includes(view.chosen)) edge(context, box, theme.focus, 2);
   if (view.selected || view.hovered) edge(context, box, view.selected ? theme.focus : theme.ink3, view.selected ? 2 : 1.25);
+  return shortened === true;
 }
 
 function edge(context, { x, y, width, height }, colour, line, dash = []) {
@@ -81,7 +84,7 @@ function body(context, box, { node, ills, live }, theme) {
   context.fill();
   if (live?.startsWith("decom") || live === "leaving") hatch(context, { x: x + 1, y: y + 1, width: width - 2, height: height - 2 }, theme.line, 7);
   roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, 4);
-  context.strokeStyle = live === "dead" ? theme.failed : isGone(node) || node.state === "paused" ? theme.stopped : live === "stale" || ills.length ? theme.unknown : theme.line2;
+  context.strokeStyle = live === "dead" || node.state === "down" ? theme.failed : isGone(node) || node.state === "paused" ? theme.stopped : live === "stale" || ills.length ? theme.unknown : theme.line2;
   context.lineWidth = height >= 38 && (isGone(node) || live === "dead") ? 2 : 1;
   if (isGone(node)) context.setLineDash([4, 3]);
   context.stroke();
@@ -97,7 +100,7 @@ function signs(context, x, y, size, { ills, live }, theme) {
 }
 
 /** The sign of what the name node thinks: "?" it has been silent, a crossed disc dead, an arrow it goes, an arrow at a wall it is gone. */
-function liveSign(context, x, y, size, live, theme) {
+export function liveSign(context, x, y, size, live, theme) {
   const colour = { stale: theme.unknown, dead: theme.failed }[live] ?? theme.ink2;
   context.strokeStyle = colour;
   context.fillStyle = colour;
@@ -145,51 +148,80 @@ function drawFull(context, box, view, theme) {
   const { node } = view;
   body(context, box, view, theme);
   const [left, right, line] = [box.x + 7, box.x + box.width - 7, box.y + 11];
-  const from = signs(context, left, line, 3.6, view, theme);
-  const share = fullness(node.fields);
-  const said = sayings(view, [countText(node.fields), share === null ? "" : percent(share)]);
-  const name = nameOf(context, node, right - from, theme);
-  context.fillStyle = isGone(node) ? theme.ink3 : theme.ink;
+  const name = nameOf(context, node, right - left, theme);
+  const signed = right - left - textWidth(context, name) >= 12.2 * (Math.min(2, view.ills.length) + Boolean(view.live));
+  const from = signed ? signs(context, left, line, 3.6, view, theme) : left;
+  nameOf(context, node, right - from, theme);
+  context.fillStyle = theme.ink;
   context.fillText(name, from, line);
-  say(context, right, line, right - from - textWidth(context, name) - 8, said, view, theme);
-  bar(context, { x: left, y: box.y + 19, width: right - left, height: 3.5 }, share, fillOf(node), theme);
-  const list = blocksOf(node.fields);
-  context.globalAlpha *= isGone(node) ? 0.45 : 1;
-  const area = blockArea(box);
-  if (list && drawBlocks(context, area, list, view, theme)) return;
-  context.font = `400 11px ${theme.font}`;
-  context.textBaseline = "middle";
-  context.fillStyle = theme.ink3;
-  context.fillText(fitText(context, sizeText(node.fields), area.width), area.x, area.y + Math.min(9, area.height / 2));
+  const trouble = troubleTexts(view);
+  const said = say(context, right, line, right - from - textWidth(context, name) - 8, trouble.length ? trouble : figureTexts(node), view, theme);
+  bar(context, { x: left, y: box.y + 19, width: right - left, height: 3.5 }, fullness(node.fields), fillOf(node), theme);
+  drawContents(context, blockArea(box), view, theme);
+  if (trouble.length && !said) drawNote(context, box, trouble, alarmOf(view, theme), theme);
+  else if (view.lease && box.height >= 56) drawNote(context, box, [view.lease, t("primary")], theme.accent, theme);
+  return name !== node.id;
 }
 
-/** The name whole where it fits beside some words, else short. */
+/** The blocks, or their size if they do not fit. Those of a crashed node are faded, unless it has their only replicas. */
+function drawContents(context, area, view, theme) {
+  const { node, risks } = view;
+  const list = blocksOf(node.fields);
+  const alpha = context.globalAlpha;
+  context.globalAlpha *= isGone(node) && !list?.some(({ block }) => risks.get(block) === "missing") ? 0.45 : 1;
+  if (!list?.length || !drawBlocks(context, area, list, view, theme)) {
+    Object.assign(context, { font: `400 11px ${theme.font}`, textBaseline: "middle", fillStyle: theme.ink3 });
+    context.fillText(fitText(context, list?.length === 0 ? t("empty") : sizeText(node.fields), area.width), area.x, area.y + Math.min(9, area.height / 2));
+  }
+  context.globalAlpha = alpha;
+}
+
+/** The first of `texts` that fits, as a label in the slot's lower right corner. */
+function drawNote(context, { x, y, width, height }, texts, colour, theme) {
+  Object.assign(context, { font: `600 11px ${theme.font}`, textAlign: "left", textBaseline: "middle" });
+  const text = texts.find((candidate) => textWidth(context, candidate) <= width - 14);
+  if (!text) return;
+  const length = textWidth(context, text) + 8;
+  roundRect(context, x + width - length - 3, y + height - 18, length, 15, 4);
+  Object.assign(context, { fillStyle: colour }).fill();
+  Object.assign(context, { fillStyle: theme.ground }).fillText(text, x + width - length + 1, y + height - 10);
+}
+
+/** The name whole where it fits, else short. */
 function nameOf(context, { id }, room, theme) {
   context.font = `600 11px ${theme.font}`;
   context.textAlign = "left";
   context.textBaseline = "middle";
-  return textWidth(context, id) <= room - 50 ? id : fitText(context, shortId(id), room);
+  return textWidth(context, id) <= room ? id : fitText(context, shortId(id), room);
 }
 
-/** What can be said of a node, the longest text first; `figures`: how many blocks it has and how full it is. */
-function sayings({ node, ills, live }, figures) {
-  const words = slotWords(node, ills, live);
-  return words ? [words, liveWord(live) || condition(node, ills)] : [figures.filter(Boolean).join(" · "), figures[0]];
+/** What is wrong with a node, the longest text first; [] if nothing is. */
+function troubleTexts({ node, ills, live }) {
+  return [slotWords(node, ills, live), live === "stale" && node.state === "down" ? "" : liveWord(live), ills.length ? condition(node, ills) : ""].filter(Boolean);
 }
 
-/** At the right end: the first of `texts` for which there is room. */
-function say(context, right, line, room, texts, { live, ills }, theme) {
+function figureTexts(node) {
+  const [count, share] = [node.fields.replicas, fullness(node.fields)];
+  if (typeof count !== "number") return [];
+  const text = countText(unitOf(node), count);
+  return share === null ? [text] : [`${text}${t(", ")}${t("{share} full", { share: percent(share) })}`, text];
+}
+
+function alarmOf({ node, live, ills }, theme) {
+  if (live === "dead" || node.state === "down") return theme.failed;
+  return live === "stale" || ills.some((ill) => ill !== "removed") ? theme.unknown : theme.ink2;
+}
+
+/** At the right end: the first of `texts` for which there is room. Returns whether there was one. */
+function say(context, right, line, room, texts, view, theme) {
   context.font = `500 11px ${theme.font}`;
-  const text = texts.find((one) => one && textWidth(context, one) <= room);
-  if (!text) return;
+  const text = texts.find((one) => textWidth(context, one) <= room);
+  if (!text) return false;
   context.textAlign = "right";
-  context.fillStyle = live === "dead" ? theme.failed : live === "stale" || ills.some((ill) => ill !== "down" && ill !== "removed") ? theme.unknown : theme.ink2;
+  context.fillStyle = alarmOf(view, theme);
   context.fillText(text, right, line);
   context.textAlign = "left";
-}
-
-function countText({ replicas }) {
-  return typeof replicas === "number" ? number(replicas) : "";
+  return true;
 }
 
 function sizeText({ used_mb: used, capacity_mb: capacity }) {
@@ -210,7 +242,7 @@ function drawBar(context, box, view, theme) {
   context.fillText(name, from, line);
   const after = from + textWidth(context, name) + 5;
   context.font = `500 11px ${theme.font}`;
-  const count = countText(node.fields);
+  const count = typeof node.fields.replicas === "number" ? number(node.fields.replicas) : "";
   const room = right - after - textWidth(context, count) - 5;
   if (room < -5) return;
   context.textAlign = "right";
