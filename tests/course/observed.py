@@ -13,7 +13,7 @@ class Observed:
 
     def __init__(self, question, lane):
         self.from_ns, self.pause_ns, self.until_ns = question.from_ns, question.pause_ns, question.until_ns
-        self._run = _run(question.scenario, lane)
+        self._run = _run(question.scenario, lane if lane is None or isinstance(lane, int) else json.dumps(lane.config))
         self.document = self._run.document
 
     @property
@@ -75,5 +75,8 @@ class _Run:
 
 @lru_cache(maxsize=8)
 def _run(scenario, lane):
+    """lane: None, an index into the scenario's `compare`, or overrides of its config as JSON."""
     document = builtin()[scenario]
-    return _Run(document if lane is None else with_config(document, document.compare[lane].config))
+    if lane is None:
+        return _Run(document)
+    return _Run(with_config(document, document.compare[lane].config if isinstance(lane, int) else json.loads(lane)))

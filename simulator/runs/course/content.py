@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.concepts import concepts
-from simulator.scenarios.content import in_language
+from simulator.scenarios.content import in_language, localized_lanes
 from simulator.scenarios.course import library
 from simulator.scenarios.course.document import Paper
 from simulator.scenarios.library import builtin
@@ -98,5 +98,4 @@ def page(key: str, language: str) -> Page:
 def question_lanes(key: str, language: str) -> list[dict[str, object]]:
     """The lanes of a concept's question as {"title", "config"}; empty if it shows the scenario as it is."""
     question = library.page(key).question
-    suggested = builtin()[question.scenario].lanes(language)
-    return [suggested[place] for place in question.lanes]
+    return localized_lanes(question.resolved_lanes(builtin()[question.scenario].compare), language)

@@ -23,6 +23,7 @@ from simulator.runs.runs.bundle import bundle_payloads
 from simulator.runs.runs.creation import unasked
 from simulator.runs.runs.explanation import explanations_of_unsaved
 from simulator.runs.runs.identity import trace_key
+from simulator.scenarios.content import in_language
 from simulator.scenarios.course import library
 from simulator.scenarios.document import ScenarioDocument, with_config
 from simulator.scenarios.library import builtin
@@ -50,10 +51,10 @@ def question_runs(concept: str, language: str) -> list[Run]:
     """The lanes of a concept's question, up to its end. They have no summary, which would give the answer away."""
     question = library.page(concept).question
     document = builtin()[question.scenario]
-    suggested = document.lanes(language)
-    runs = [_unsaved(with_config(document, suggested[place]["config"])) for place in question.lanes] or [_unsaved(document)]
+    lanes = question.resolved_lanes(document.compare)
+    runs = [_unsaved(with_config(document, lane.config)) for lane in lanes] or [_unsaved(document)]
     for lane, run in enumerate(runs):
-        run.lane, run.lane_title = lane, suggested[question.lanes[lane]]["title"] if question.lanes else ""
+        run.lane, run.lane_title = lane, in_language(lanes[lane].title, language) if lanes else ""
         run.segment_count = min(question.until_ns // run.window_ns + 1, run.segment_count)
         run.progress_ns = min(run.segment_count * run.window_ns, run.duration_ns)
     return runs

@@ -5,7 +5,7 @@ from typing import Annotated, Self
 from pydantic import Field, model_validator
 
 from simulator.engine.clock import MAX_NS
-from simulator.scenarios.content import Line, Lines, Part, Sentences
+from simulator.scenarios.content import Lane, Line, Lines, Part, Sentences
 
 Key = Annotated[str, Field(pattern=r"^[a-z0-9]+(-[a-z0-9]+)*$", max_length=60)]
 Instant = Annotated[int, Field(ge=0, le=MAX_NS)]
@@ -22,8 +22,8 @@ class Question(Part):
     """A prediction about a run. The picture plays from `from_ns` to `pause_ns`, and on to `until_ns` once the learner has chosen."""
 
     scenario: Key
-    lanes: tuple[int, ...] = Field(default=(), max_length=2)
-    """Indices into the scenario's `compare`. Without any, the scenario runs as it is."""
+    lanes: tuple[int | Lane, ...] = Field(default=(), max_length=2)
+    """Indices into the scenario's `compare`, or lanes of the question's own. Without any, the scenario runs as it is."""
     caption: Lines
     """Describes the setup without giving away the outcome."""
     from_ns: Instant
@@ -34,6 +34,10 @@ class Question(Part):
     choices: tuple[Choice, ...] = Field(min_length=2, max_length=4)
     answer: Key
     explanation: Sentences
+
+    def resolved_lanes(self, compare: list[Lane] | None) -> list[Lane]:
+        """The lanes, with each index replaced by that lane of the scenario's `compare`."""
+        return [lane if isinstance(lane, Lane) else (compare or [])[lane] for lane in self.lanes]
 
     @model_validator(mode="after")
     def _consistent(self) -> Self:
