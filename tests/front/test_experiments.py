@@ -227,6 +227,21 @@ def test_a_sizing_begins_with_few_strategies_and_says_how_long_it_may_take(shown
     expect(page.get_by_text(re.compile(r"^4 of \d+ selected"))).to_be_visible()
 
 
+@pytest.mark.proof
+def test_a_chart_of_twenty_strategies_highlights_five_and_any_other_on_request(shown, monkeypatch):
+    monkeypatch.setattr(made, "STRATEGIES", tuple(f"Strategy {letter}" for letter in "ABCDEFGHIJKLMNOPQRST"))
+    monkeypatch.setattr(made, "STRENGTH", tuple(0.1 + 0.05 * (7 * place % 20) for place in range(20)))  # A is the best, R the worst
+    page, _asked = result(shown, made.grid())
+    chart = page.locator(".experiment-chart").first
+    expect(chart.locator(".experiment-line")).to_have_count(5)
+    expect(chart.locator(".experiment-faint")).to_have_count(15)
+    assert {"Strategy A", "Strategy R"} <= {name.strip() for name in chart.get_by_role("button", pressed=True).all_inner_texts()}
+    chart.get_by_role("button", name="Strategy B").hover()
+    expect(chart.locator(".experiment-line")).to_have_count(6)
+    chart.get_by_role("button", name="Strategy B").click()
+    expect(chart).to_contain_text("6 of 20 lines are highlighted")
+
+
 def test_an_unstable_cell_never_gets_a_latency(shown):
     page, _asked = result(shown, made.grid())
     expect(page.get_by_role("button", name="Random, 1,000/s: unstable")).to_have_text("✕")

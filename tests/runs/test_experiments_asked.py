@@ -7,6 +7,7 @@ from simulator.runs.access import BUDGETS
 from simulator.runs.experiments import stages
 from simulator.runs.models import Scenario
 from simulator.scenarios.document import parse
+from simulator.scenarios.library import builtin
 from tests.runs.conftest import PROTOCOL
 from tests.runs.test_experiments import DOCUMENT, WANTED
 
@@ -55,10 +56,18 @@ def test_what_changes_the_whole_scenario_comes_before_the_axes(who):
     assert made.document["config"]["servers"][0]["count"] == 9 and made.document["duration_s"] == 2
 
 
-def test_a_form_begins_with_all_strategies(who):
+@pytest.mark.proof
+def test_a_sweep_starts_with_the_shortlist_and_the_strategies_of_the_lanes(who):
+    proposal = service.proposed_experiment(builtin()["one-slow-server"].document(), who)
+    shortlist = ["round_robin", "least_connections", "power_of_two"]
+    assert [value["name"] for value in proposal["sizing_axes"][0]["values"]] == shortlist
+    assert [value["name"] for value in proposal["axes"][0]["values"]] == [*shortlist, "peak_ewma"]
+
+
+def test_a_form_begins_with_a_few_strategies(who):
     proposal = service.proposed_experiment(DOCUMENT, who)
     names = [value["name"] for value in proposal["axes"][0]["values"]]
-    assert {"random", "round_robin", "power_of_two"} <= set(names)
+    assert set(names) == {parse(DOCUMENT).config["strategy"]["name"], "round_robin", "power_of_two", "least_connections"}
     made = service.create_experiment(DOCUMENT, who, {name: proposal[name] for name in ("kind", "axes", "seeds", "first_seed", "duration_s", "warm_up_s")})
     assert stages.phase(made) == "warm_up" and made.total == len(names) * 11
     sizing = service.create_experiment(DOCUMENT, who, {"kind": "sizing", "sizing": proposal["sizing"]})

@@ -21,7 +21,7 @@ from simulator.scenarios.experiments.cell import LATENCIES, RATES
 from simulator.scenarios.experiments.cell import facts as cell_facts
 from simulator.scenarios.experiments.current import is_current_strategy
 from simulator.scenarios.experiments.headlines import MEASURES
-from simulator.scenarios.experiments.proposal import shortlisted, strategy_axes
+from simulator.scenarios.experiments.proposal import shortlisted, strategy_axes, with_lane_choices
 from simulator.scenarios.experiments.results import Axis, AxisOption
 from simulator.scenarios.experiments.server_groups import pool_size
 from simulator.scenarios.mistake import Phrase
@@ -37,7 +37,7 @@ class LatencyExperiment:
     """The ExperimentKind of systems that serve a load."""
 
     def default_axes(self, document: ScenarioDocument, options: Sequence[AxisOption]) -> tuple[list[Axis], list[Axis]]:
-        """All strategies for a grid on the traffic kernel; a shortlist for sizings and other kernels, which take longer.
+        """A shortlist of strategies. A grid on the traffic kernel, which is fast, also gets those of the scenario's lanes.
 
         A scenario from a proxy configuration gets only the strategies of that product.
         """
@@ -45,7 +45,7 @@ class LatencyExperiment:
             return [own], [own]
         axes = strategy_axes(options)
         shortlist = shortlisted(document, axes)
-        return axes if document.facts.kernel == "traffic" else shortlist, shortlist
+        return with_lane_choices(document, shortlist) if document.facts.kernel == "traffic" else shortlist, shortlist
 
     def pace(self) -> speed.Pace | None:
         """The speed that the workers have measured."""

@@ -32,6 +32,19 @@ def shortlisted(document: ScenarioDocument, axes: Sequence[Axis]) -> list[Axis]:
     return shortlist
 
 
+def with_lane_choices(document: ScenarioDocument, axes: Sequence[Axis]) -> list[Axis]:
+    """`axes` with the choices of the scenario's lanes added, each name once."""
+    lanes = [with_config(document, lane.config) for lane in document.compare or ()]
+    extended: list[Axis] = []
+    for axis in axes:
+        values = list(axis["values"])
+        for value in (value_at(lane, axis["path"]) for lane in lanes):
+            if _name(value) not in map(_name, values):
+                values.append(value)
+        extended.append({"path": axis["path"], "values": values})
+    return extended
+
+
 def proposed_axes(document: ScenarioDocument, options: Sequence[AxisOption]) -> list[Axis]:
     """Up to AXES axes for a metric experiment, such that every cell is a valid scenario.
 

@@ -30,10 +30,10 @@ export function CellView({ model, chosen, url, close }) {
   const whole = useCell(url, cell);
   if (!cell) return null;
   return html`<${CellPanel} model=${model} cell=${cell} close=${close}>
-    ${cell.service && html`<p class=${cell.served ? "quiet-text small" : "note warning"}>${[cell.service, cell.stability].filter(Boolean).join(" ")}</p>`}
+    ${cell.service && html`<p class=${cell.served ? "quiet-text small" : "note warning"}>${[cell.service, cell.stable === false && cell.stability].filter(Boolean).join(" ")}</p>`}
     ${cell.objective && html`<p class=${cell.objective.met ? "quiet-text small" : "note warning"}>${cell.objective.sentence}</p>`}
     ${cell.worst && html`<${OpenRun} cell=${cell} url=${url} label=${t("Open this run at its worst moment")}
-      about=${t("seed {seed} at {time}: {count} requests in the system", { seed: cell.worst.seed, time: span(cell.worst.at_ns), count: number(cell.worst.in_system) })} />`}
+      about=${tn("seed {seed} at {time}: {count} request in the system", "seed {seed} at {time}: {count} requests in the system", cell.worst.in_system, { seed: cell.worst.seed, time: span(cell.worst.at_ns), count: number(cell.worst.in_system) })} />`}
     ${cell.done > 0 && html`<dl class="figures">${MEASURES.filter((measure) => !(measure.latency && cell.stable === false)).map((measure) => html`<div class="figure" key=${measure.key}>
       <dt>${measure.title()}</dt><dd>${interval(measure, measure.of(cell))}</dd></div>`)}
       ${Object.entries(cell.extras ?? {}).map(([name, est]) => html`<div class="figure" key=${name}><dt>${extraTitle(name)}</dt><dd>${extraWords(name, est)}</dd></div>`)}</dl>`}
@@ -72,7 +72,7 @@ export function useCell(url, cell) {
 
 function facts(cell) {
   const parts = [t("{done} of {seeds} seeds", { done: number(cell.done), seeds: number(cell.seeds) })];
-  if (cell.requests) parts.push(t("{count} requests measured", { count: number(cell.requests) }));
+  if (cell.requests) parts.push(tn("{count} request measured", "{count} requests measured", cell.requests, { count: number(cell.requests) }));
   if (cell.unstable) parts.push(tn("{count} seed unstable", "{count} seeds unstable", cell.unstable, { count: number(cell.unstable) }));
   if (cell.warm_up_s !== null && cell.warm_up_s !== undefined) parts.push(t("excluding the first {warm_up} (warm-up)", { warm_up: span(cell.warm_up_s * 1e9) }));
   const outcomes = Object.entries(cell.outcomes ?? {}).filter(([, share]) => share > 0);

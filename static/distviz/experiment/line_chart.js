@@ -3,6 +3,7 @@
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
+import { UNCROWDED, featuredKeys } from "./featured_lines.js";
 import { LineSample, Point } from "./line_styles.js";
 import { scaleOf } from "./scales.js";
 
@@ -19,25 +20,30 @@ const ABREAST = 48; // pixels that all crosses of a load may take
 export function Chart({ lines, log, title, xTitle, xTick, yTick, say, lowest, pick, chosen, loaded = true, names = null }) {
   const [box, width] = useWidth(260, 640);
   const [at, setAt] = useState(null);
-  const [hidden, setHidden] = useState(new Set());
+  const [picked, setPicked] = useState(new Map()); // key -> whether the reader wants the line
   const [lit, setLit] = useState(null);
   const height = Math.min(HIGHEST, Math.max(LOWEST, A_LINE * (lines.length + 2)));
-  const shown = lines.filter(({ key }) => !hidden.has(key));
+  const crowded = lines.length > UNCROWDED;
+  const featured = featuredKeys(lines);
+  const hidden = new Set(lines.map(({ key }) => key).filter((key) => !(picked.get(key) ?? featured.has(key))));
+  const shown = lines.filter(({ key }) => !hidden.has(key) || (crowded && key === lit));
   const points = lines.flatMap((line) => line.points);
   const scale = scaleOf(points, { ...BOX, width, height }, { log, zero: loaded, choices: Boolean(names) });
-  const turn = (key) => setHidden((now) => new Set(now.has(key) ? [...now].filter((other) => other !== key) : [...now, key]));
+  const turn = (key) => setPicked(new Map([...picked, [key, hidden.has(key)]]));
   const place = at === null ? null : Math.min(at, scale.stops.length - 1);
   const spoken = place === null ? t("Hover over the chart or use the arrow keys to read values.") : spokenAt(shown, scale.stops[place], xTick, say);
-  return html`<div class="experiment-chart">
+  return html`<div class=${`experiment-chart ${crowded ? "crowded" : ""}`}>
     <div class="experiment-plot" ref=${box} role="slider" tabindex="0" aria-label=${title} aria-valuemin="0" aria-valuemax=${scale.stops.length - 1} aria-valuenow=${place ?? 0} aria-valuetext=${spoken}
         onKeyDown=${(event) => step(event, place, scale.stops.length, setAt)}>
       <svg width=${width} height=${height} aria-hidden="true" onPointerMove=${(event) => setAt(nearest(event, scale))} onPointerLeave=${() => setAt(null)}
           onClick=${(event) => pick(cellAt(event, scale, shown))}>
         <${Axes} scale=${scale} width=${width} height=${height} xTitle=${xTitle} xTick=${names ? names((scale.right - scale.left) / scale.stops.length) : xTick} yTick=${yTick} loaded=${loaded} />
         ${place !== null && html`<line class="experiment-at" x1=${scale.x(scale.stops[place])} x2=${scale.x(scale.stops[place])} y1=${scale.top} y2=${scale.bottom} />`}
+        ${crowded && lines.filter((line) => !shown.includes(line)).map((line) => html`<${FaintLine} key=${line.key} line=${line} scale=${scale} />`)}
         ${shown.map((line) => html`<${Band} key=${line.key} line=${line} scale=${scale} dim=${lit !== null && lit !== line.key} />`)}
         ${shown.map((line, index) => html`<${Line} key=${line.key} line=${line} scale=${scale} shift=${Math.min(APART, ABREAST / shown.length) * (index - (shown.length - 1) / 2)} chosen=${chosen} dim=${lit !== null && lit !== line.key} />`)}
       </svg>
+      ${crowded && html`<p class="field-help">${t("{shown} of {count} lines are highlighted; at first these are the two extremes and some between them. Point at a name to see its line, and click it to keep it.", { shown: lines.length - hidden.size, count: lines.length })}</p>`}
     </div>
     <${Legend} ...${{ lines, hidden, turn, say, xTick, lowest, setLit }} x=${place === null ? null : scale.stops[place]} />
   </div>`;
@@ -53,6 +59,11 @@ function Axes({ scale, width, height, xTitle, xTick, yTick, loaded }) {
     ${loaded && html`<text x=${BOX.left - 7} y=${15} text-anchor="end">${t("unstable")}</text>
       <line class="experiment-ceiling" x1=${BOX.left} x2=${width - BOX.right} y1=${22} y2=${22} />`}
   </g>`;
+}
+
+function FaintLine({ line, scale }) {
+  const known = line.points.filter(({ y }) => y !== null);
+  return html`<polyline class="experiment-faint" points=${known.map(({ x, y }) => `${scale.x(x).toFixed(1)},${scale.y(y).toFixed(1)}`).join(" ")} />`;
 }
 
 function Band({ line, scale, dim }) {
