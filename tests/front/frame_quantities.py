@@ -7,7 +7,7 @@ from itertools import pairwise
 NUMBER = r"\d+(?:,\d{3})*(?:\.\d+)?"
 COUNTERS = {
     "Nodes up": "nodes_up", "messages in flight": "in_flight", "Messages in flight": "in_flight", "Operations in progress": "in_progress",
-    "queued": "queued", "Queued requests": "queued", "in service": "busy", "ok": "ok", "failed": "failed", "in the system": "in_system",
+    "queued": "queued", "Queued requests": "queued", "in service": "busy", "succeeded": "ok", "failed": "failed", "in the system": "in_system",
 }
 """Labels in the inspector and the transport bar, other than gauge titles."""
 HEADLINES = {
@@ -72,12 +72,11 @@ def _line(lane: dict, label: str) -> list[str]:
 
 
 def _load_balancer(lane):
-    for label, name in (("queued", "queued"), ("in service", "busy"), ("ok", "ok"), ("failed", "failed"), ("in system", "in_system")):
-        yield from ((name, "hub", text) for text in _line(lane, label)[:1] if text[-1].isdigit())
-    cards = {at["text"]: next((text for text in _line(lane, at["text"]) if re.fullmatch(NUMBER, text)), None)
-             for at in lane["canvas"] if re.fullmatch(r"server-\d+", at["text"])}
+    texts = [at["text"] for at in lane["canvas"]]
+    yield from ((label, "figures", text) for label, text in list(pairwise(texts))[:6] if label in ("queued", "failed") and text[-1].isdigit())
+    heaps = {server: count for count, server in re.findall(rf"({NUMBER}) queued at (server-\d+)", " ".join(texts))}
     rows = {row[0]: row[2] for row in lane["spoken_rows"] if row[0].startswith("server-")}
-    for place, queues in (("card", cards), ("list", lane["listed"]), ("spoken table", rows)):
+    for place, queues in (("heap", heaps), ("list", lane["listed"]), ("spoken table", rows)):
         yield from ((f"queue of {server}", place, text) for server, text in queues.items() if text)
     for match in re.finditer(rf"(server-\d+) cannot keep up: ({NUMBER}) requests are queued there and ({NUMBER})", lane["status"]):
         yield f"queue of {match[1]}", "status", match[2]
@@ -87,13 +86,10 @@ def _load_balancer(lane):
 
 
 def _replicated_log(lane):
-    texts = [at["text"] for at in lane["canvas"]]
-    rows = [text for text in texts if re.fullmatch(r"t\d+-\d+", text)]
-    names = [at for at in lane["canvas"] if at["text"] in rows]
-    if "consumer lag" in lane["headline"] and names and not any("Partitions not shown" in text for text in texts):
-        left = min(at["x"] for at in names)
-        lines = [[other for other in lane["canvas"] if abs(other["y"] - at["y"]) < 3] for at in names if at["x"] == left]
-        yield "lag", "sum of the rows", sum(int(value_of(max(line, key=lambda at: at["x"])["text"])) for line in lines)
+    names = {at["text"] for at in lane["canvas"] if re.fullmatch(r"t\d+-\d+", at["text"])}
+    lags = [next((text for text in _line(lane, name) if text.startswith("lag ")), None) for name in names]
+    if "consumer lag" in lane["headline"] and lags and all(lags):
+        yield "lag", "sum of the rows", sum(int(value_of(text)) for text in lags)
 
 
 def _sharded_files(lane):

@@ -1,37 +1,37 @@
 // Reads the partitions from a frame: leaders, replicas, the latest records and consumer positions.
 
-/** [{name, leader: a broker's number or null, epoch, replicas, adding, isr, elr, batches, start, end, mark: the high watermark,
- *  readers: [{id, number, at}], lags: per consumer group, lag: their sum}] in the controller's order, without internal topics.
+/** [{name, leader: a broker's number or null, epoch, replicas, adding, isr, elr, batches: the latest ones, end, mark: the high watermark,
+ *  groups: see `progressOf`, lag: the sum of their lags}] in the controller's order, without internal topics.
  *  `config`: the run's, which also names groups without members. */
 export function partitionsOf(nodes, config = null) {
   const known = partitionMetadata(nodes);
   const brokers = new Map(nodes.filter(({ role }) => role === "broker").map((node) => [numberOf(node.id), node]));
-  const readers = nodes.filter(({ role, state, fields }) => role === "consumer" && state !== "removed" && fields.positions);
-  const groups = new Map();
-  for (const node of readers) groups.set(node.fields.group, [...(groups.get(node.fields.group) ?? []), node]);
   const declared = (config?.consumers?.protocol ?? "none") !== "none" ? Array.from({ length: config.consumers.groups }, (_, nth) => `group-${nth}`) : [];
-  const names = [...new Set([...declared, ...nodes.filter(({ role }) => role === "consumer").map(({ fields }) => fields.group)])];
+  const members = new Map(declared.map((group) => [group, []]));
+  for (const node of nodes.filter(({ role }) => role === "consumer")) members.set(node.fields.group, [...(members.get(node.fields.group) ?? []), node]);
   return Object.entries(known).filter(([name]) => !name.startsWith("__")).map(([name, state]) => {
     const { batches, mark } = logOf(name, state, brokers);
-    const own = [...groups.values()].flatMap((members) => consumersOf(name, members));
     const last = batches.at(-1);
-    const lags = names.map((group) => lagOf(nodes, name, group, sourceOf(name, brokers)));
+    const source = sourceOf(name, brokers);
+    const groups = [...members].map(([group, consumers]) => progressOf([...brokers.values()], name, group, consumers, source));
     return {
       name, leader: state.leader, epoch: state.leader_epoch, replicas: state.replicas, adding: state.adding ?? [], isr: state.isr, elr: state.elr,
-      batches, start: batches[0]?.base ?? mark, end: last ? last.base + last.records : mark, mark, readers: own,
-      lags, lag: lags.reduce((sum, lag) => sum + lag, 0),
+      batches, end: last ? last.base + last.records : mark, mark, groups, lag: groups.reduce((sum, { lag }) => sum + lag, 0),
     };
   });
 }
 
-/** Consumer lag as the gauge `lag` defines it: records below the high watermark that the group has not processed and still can. */
-function lagOf(nodes, name, group, source) {
-  const members = nodes.filter(({ role, fields }) => role === "consumer" && fields.group === group);
-  const reading = members.filter(({ state, fields }) => (state === "up" || state === "paused") && fields.positions?.[name] >= 0);
-  const [reader] = reading.map(({ fields }) => fields).sort((a, b) => b.positions[name] - a.positions[name]);
-  const position = reader?.positions[name] ?? committedOf(nodes, name, group, members) ?? largest(members, ({ resets }) => resets?.[name]) ?? 0;
+/** A group's progress in a partition: {group, members, readers: the running members that have a position, furthest first,
+ *  committed: undefined before the first commit, position, deleted: by retention, beyond the position, lag}.
+ *  The lag is that of the gauge `lag`: records below the high watermark that the group has not processed and still can. */
+function progressOf(brokers, name, group, members, source) {
+  const readers = members.filter(({ state, fields }) => (state === "up" || state === "paused") && fields.positions?.[name] >= 0)
+    .sort((a, b) => b.fields.positions[name] - a.fields.positions[name]);
+  const reader = readers[0]?.fields;
+  const committed = committedOf(brokers, name, group, members);
+  const position = reader?.positions[name] ?? committed ?? largest(members, ({ resets }) => resets?.[name]) ?? 0;
   const deleted = Math.max(0, (source?.log_starts?.[name] ?? 0) - Math.max(position, reader?.fetch_positions?.[name] ?? 0));
-  return Math.max(0, (source?.high_watermarks?.[name] ?? 0) - position - deleted);
+  return { group, members, readers, committed, position, deleted, lag: Math.max(0, (source?.high_watermarks?.[name] ?? 0) - position - deleted) };
 }
 
 /** The committed offset according to the group coordinator, or to the consumers if no broker exposes offsets. */
@@ -56,15 +56,6 @@ function sourceOf(name, brokers) {
   return [...brokers.values()].map(({ fields }) => fields).sort((a, b) => mark(b) - mark(a))[0];
 }
 
-/** The group's consumers of a partition with their positions. While it has none, the furthest former consumer is used. */
-function consumersOf(name, members) {
-  const reading = members.filter(({ state, fields }) => state !== "down" && fields.positions[name] >= 0);
-  if (reading.length) return reading.map(({ id, fields }) => ({ id, number: numberOf(id), at: fields.positions[name] }));
-  const left = members.map(({ id, fields }) => ({ id, number: numberOf(id), at: fields.committed?.[name] ?? fields.positions[name] ?? -1 }));
-  const last = Math.max(...left.map(({ at }) => at));
-  return last < 0 ? [] : [left.find(({ at }) => at === last)];
-}
-
 /** The partition metadata of the controller with the latest epoch. */
 export function partitionMetadata(nodes) {
   const controllers = nodes.filter(({ role, fields }) => role === "controller" && Object.keys(fields.partitions ?? {}).length);
@@ -80,6 +71,7 @@ function logOf(name, { leader, replicas }, brokers) {
   return { batches: found?.logs[name] ?? [], mark: found?.high_watermarks[name] ?? 0 };
 }
 
-function numberOf(id) {
+/** The number in a node's id. */
+export function numberOf(id) {
   return Number(id.slice(id.lastIndexOf("-") + 1));
 }

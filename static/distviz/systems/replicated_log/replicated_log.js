@@ -1,88 +1,28 @@
-// The stage of a replicated log: the usual cards, and below them the partitions with their records, high watermarks and consumers.
+// The stage of a replicated log: its picture, headline and field labels.
 
 import { number, three } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { visiblePartitions, partitionArea, recordWidth } from "./layout.js";
-import { drawPartitions, partitionText } from "./marks.js";
 import { refinements } from "../../trace/cluster.js";
 import { groupsOf } from "./consumer_groups.js";
 import { partitionsOf } from "./partitions.js";
-import { Picture as Cards } from "../../pictures/cards.js";
+import { signs } from "./picture/legend.js";
+import { HIGH_LAG } from "./problems.js";
+import { adapt as statusAdapter } from "./status.js";
 
-export { adapt } from "./status.js";
-
-const HIGH_LAG = 1000; // a consumer lag from which it is highlighted
-const FOUR_LINES = 240; // px of height for one row each of controllers, brokers, producers and consumers
+export { Picture } from "./picture/picture.js";
 
 // The lag gauge must equal the sum of the rows in the picture, also in runs that record gauges only at samples.
 refinements.set("replicated_log", ({ nodes, gauges }, { config }) => ({
   gauges() {
-    const lags = partitionsOf(nodes, config).flatMap((partition) => partition.lags);
+    const lags = partitionsOf(nodes, config).flatMap(({ groups }) => groups.map(({ lag }) => lag));
     return lags.length ? { ...gauges(), lag: lags.reduce((sum, lag) => sum + lag, 0), lag_max: Math.max(...lags) } : gauges();
   },
 }));
 
-export class Picture extends Cards {
-  draw(view) {
-    const shown = super.draw(view);
-    if (shown && this.area && (this.drawnNodes !== shown.nodes || !this.painted.length || this.stale)) this.#drawRows(shown, view.store.config);
-    return shown;
-  }
-
-  cardsOf(nodes) {
-    const partitions = partitionsOf(nodes);
-    const replicas = Math.max(1, ...partitions.map((partition) => partition.replicas.length));
-    this.area = partitionArea(partitions.length, replicas, this.width, this.height);
-    this.stale = true;
-    return this.system.cards;
-  }
-
-  /** If the partitions leave little space, producers and consumers share a row. */
-  place(nodes) {
-    if (this.room[1] >= FOUR_LINES || this.width >= 560) return super.place(nodes);
-    return super.place(nodes.map((node) => (node.role === "consumer" ? { ...node, role: "producer" } : node)));
-  }
-
-  drawOne(context, box, view, place) {
-    super.drawOne(context, box, { ...view, node: plainNode(view.node) }, place);
-  }
-
-  get room() {
-    return [this.width, this.height - (this.area?.height ?? 0)];
-  }
-
-  #drawRows(shown, config) {
-    const all = partitionsOf(shown.nodes, config);
-    this.rows = visiblePartitions(all, this.area.rows);
-    Object.assign(this, { drawnNodes: shown.nodes, stale: false });
-    const step = recordWidth(this.rows, this.area.records);
-    drawPartitions(this.contexts[1], this.area, this.rows, { step, left: all.length - this.rows.length }, this.theme);
-  }
-
-  /** Hit test: as `Cards.hit`, or within a partition {node: its leader, partition: its name}. */
-  hit(x, y, shown, reach = 8) {
-    if (!this.area || !shown || y < this.area.y) return super.hit(x, y, shown, reach);
-    const row = this.rows?.[Math.floor((y - this.area.y) / this.area.row)];
-    return row ? { node: `broker-${row.leader ?? row.replicas[0]}`, partition: row.name } : null;
-  }
-
-  tip({ partition }) {
-    const row = partition === undefined ? undefined : this.rows?.find(({ name }) => name === partition);
-    return row ? partitionText(row) : null;
-  }
-}
-
-/** A node as its card shows it. A broker lists the partitions that it leads and the groups that it coordinates, or while it is down,
- *  the partitions on its disk. */
-export function plainNode(node) {
-  const { standing: _standing, ...rest } = node.fields;
-  const fields = node.state === "down" ? rest : node.fields; // a crashed node has no role
-  if (node.role !== "broker") return { ...node, fields };
-  const { leads = {}, groups = {}, logs = {}, ...others } = fields;
-  const own = (partitions) => Object.keys(partitions).filter((name) => !name.startsWith("__"));
-  const coordinated = Object.keys(groups);
-  const shown = { ...others, leads: own(leads), ...(coordinated.length && { groups: coordinated }) };
-  return { ...node, fields: shown, durable: own(logs).length ? { logs: own(logs) } : {} };
+/** See stage/adapters.js. A click on a partition also expands it. */
+export function adapt(kernel) {
+  const marks = (selection, lane) => ({ ...kernel.marks(selection, lane), partition: selection?.partition });
+  return { ...statusAdapter(kernel), marks, signs };
 }
 
 /** The health of the partitions; see stage/adapters.js. */

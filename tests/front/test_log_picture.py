@@ -1,0 +1,252 @@
+"""The replicated log's picture: what it draws agrees with the trace and the simulation, fits every box, and responds to the pointer."""
+
+import json
+import re
+from itertools import combinations
+
+import pytest
+from playwright.sync_api import expect
+
+from simulator.scenarios import play
+from tests.front.fake_cluster import FakeCluster
+from tests.front.frame_recount import nodes_at, segment_at
+from tests.released.release import HERE, unpack
+
+pytestmark = pytest.mark.proof
+
+S = 1_000_000_000
+DESK, COURSE, EMBED, PHONE, LANE = (1400, 620), (660, 330), (780, 290), (366, 260), (350, 540)
+DRAWN = """async (given) => ({ ...await (await import("/tests/front/log_picture_probe.js")).drawn(...given), canvases: null })"""
+
+
+def scenario(config, actions=(), duration_s=3):
+    timed = [{"at_ns": round(at_s * S), "kind": kind, "target": target} for at_s, kind, target in actions]
+    return {"format": "distviz-scenario/1", "system": "replicated_log", "title": "Log", "seed": 1, "duration_s": duration_s,
+            "config": config, "actions": timed}
+
+
+def partitions(count, consumers=3):
+    """Each partition gets a record every 120 ms or less, and consumer-1 crashes at 1 s."""
+    producers = {"partitioner": "round_robin", "between": {"law": "constant", "delay_ms": 10}, "linger_ms": 100}
+    config = {"topics": {"partitions": count, "replication_factor": 3}, "producers": producers, "consumers": {"count": consumers}}
+    return scenario(config, [(1, "crash", "consumer-1")], 2)
+
+
+class Log:
+    """A run on the stage, and what its picture shows."""
+
+    def __init__(self, page, site, cluster, at_s=0):
+        self.page, self.cluster, self.run = page, cluster, cluster.first[0]
+        page.set_viewport_size({"width": 1440, "height": 900})
+        cluster.open(page, site, t_ns=round(at_s * S))
+
+    def drawn(self, at_s, size=DESK, **view):
+        return self.page.evaluate(DRAWN, [round(at_s * S), *size, view])
+
+    def nodes(self, at_s):
+        segment = segment_at(self.run, self.cluster.payloads[self.run["id"]], at_s * S)
+        return {node["id"]: node for node in nodes_at(segment, round(at_s * S))}
+
+    def metrics(self, at_s):
+        """From a simulation up to that time, which reads no trace."""
+        playing = play.prepare(self.cluster.documents[self.run["id"]])
+        playing.live(round(at_s * S))
+        return {metric["key"]: metric["value"] for metric in playing.summary()["metrics"]}
+
+
+def middle(box):
+    return (box["left"] + box["right"]) / 2, (box["top"] + box["bottom"]) / 2
+
+
+def texts_in(picture, box):
+    """From left to right."""
+    inside = [text for text in picture["texts"]
+              if box["left"] <= middle(text)[0] <= box["right"] and box["top"] <= middle(text)[1] <= box["bottom"]]
+    return [text["text"] for text in sorted(inside, key=lambda text: text["left"])]
+
+
+def numbers(texts, pattern):
+    return [int(match[1].replace(",", "")) for text in texts if (match := re.match(pattern.replace("#", r"([\d,]+)"), text))]
+
+
+def words(picture):
+    return [text["text"] for text in picture["texts"]]
+
+
+def overlap(a, b):
+    return min(a["right"], b["right"]) - max(a["left"], b["left"]) > 1 and min(a["bottom"], b["bottom"]) - max(a["top"], b["top"]) > 1
+
+
+def end_of(broker, name):
+    return max([batch["base"] + batch["records"] for batch in broker["logs"][name]], default=0)
+
+
+def check_replicas(picture, panel, nodes):
+    """Every row has its broker's name and role, and a cell for each of its records from the axis's break on."""
+    name = panel["name"]
+    state = nodes["controller-0"]["partitions"][name]
+    brokers = [nodes[f"broker-{number}"] for number in state["replicas"]]
+    rows = [texts_in(picture, row) for row in panel["rows"]]
+    cells = [[int(text) for text in row if text.isdigit()] for row in rows]
+    first = max(end_of(broker, name) for broker in brokers) - max(map(len, cells))
+    assert max(map(len, cells)) >= 3
+    for number, broker, row, digits in zip(state["replicas"], brokers, rows, cells, strict=True):
+        members = {"Leader": [state["leader"]], "ISR": state["isr"], "ELR": state["elr"], "Out of sync": state["replicas"]}
+        role = next(role for role, listed in members.items() if number in listed)
+        assert row[0] == broker["id"]
+        assert row[1] in ((role,) if broker["state"] == "up" or role in ("Leader", "ELR") else ("crashed", "shut down"))
+        assert digits == [offset % 100 for offset in range(first, end_of(broker, name))]
+    if state["leader"] is not None:
+        assert numbers(texts_in(picture, panel), "high watermark #") == [nodes[f"broker-{state['leader']}"]["high_watermarks"][name]]
+
+
+@pytest.mark.parametrize(("key", "times"), [
+    ("log-first-records", (3.3, 9, 20.05)), ("log-last-replica", (3, 5.5, 9, 14)), ("log-silent-follower", (30, 50, 70))])
+def test_replicas_offsets_and_lag_match_the_trace(page, site, key, times):
+    log = Log(page, site, FakeCluster(key))
+    for at_s in times:
+        picture, nodes = log.drawn(at_s), log.nodes(at_s)
+        consumer = nodes["consumer-0"]
+        assert [panel["name"] for panel in picture["panels"]] == list(nodes["controller-0"]["partitions"])
+        for panel in picture["panels"]:
+            check_replicas(picture, panel, nodes)
+            texts = texts_in(picture, panel)
+            assert numbers(texts, "position #") == [consumer["positions"][panel["name"]]]
+            assert numbers(texts, "committed offset #") == [consumer["committed"][panel["name"]]]
+
+
+@pytest.mark.parametrize("count", [3, 12, 40])
+def test_lags_of_partitions_and_of_consumers_add_up_to_the_metric(page, site, count):
+    log = Log(page, site, FakeCluster(partitions(count)))
+    picture, lag = log.drawn(1.9), log.metrics(1.9)["lag"]
+    by_partition = {panel["name"]: found for panel in picture["panels"] if (found := numbers(texts_in(picture, panel), "lag #"))}
+    by_consumer = [numbers(texts_in(picture, picture["nodes"][f"consumer-{nth}"]), "lag #")[0] for nth in range(3)]
+    assert len(by_partition) == count and sum(found for (found,) in by_partition.values()) == sum(by_consumer) == lag > 20
+    assert max(by_consumer) == by_consumer[1]
+
+
+@pytest.mark.parametrize(("key", "acks", "before_s", "after_s"), [
+    ("log-isolated-leader", "1", 199, 212), ("log-isolated-leader", "all", 199, 212),
+    ("log-acks", "1", 10, 24.9), ("log-acks", "0", 10, 24.9)])
+def test_lost_records_match_the_metric_and_do_not_appear_early(page, site, key, acks, before_s, after_s):
+    producers = FakeCluster(key).raw["config"]["producers"] | {"acks": acks}
+    log = Log(page, site, FakeCluster(key, [("", {"producers": producers})]))
+    lost = log.metrics(after_s)["lost"]
+    assert (lost > 0) == (acks != "all")
+    assert sum(numbers(words(log.drawn(after_s)), "# acknowledged records? lost")) == lost
+    assert not numbers(words(log.drawn(before_s)), "# acknowledged records? lost")
+
+
+@pytest.mark.parametrize(("key", "at_s", "pattern", "metric", "metric_s"), [
+    ("log-group-lost-work", 10, "# records skipped: consumer-1", "passed_over", 22),
+    ("log-bug-to-find", 4.2, "# records? .* stored twice", "stored_twice", 4.2)])
+def test_skipped_and_duplicate_records_match_their_metrics(page, site, key, at_s, pattern, metric, metric_s):
+    log = Log(page, site, FakeCluster(key))
+    assert sum(numbers(words(log.drawn(at_s)), pattern)) == log.metrics(metric_s)[metric] > 0
+    assert not numbers(words(log.drawn(3)), pattern)
+
+
+def test_unread_records_deleted_by_retention_match_the_metric(page, site):
+    config = {"topics": {"partitions": 1, "retention_s": 1, "segment_s": 0.3}, "brokers": {"cleanup_s": 0.5}, "consumers": {"commit_s": 0}}
+    log = Log(page, site, FakeCluster(scenario(config, [(1, "crash", "consumer-0")], 5)))
+    assert numbers(words(log.drawn(4.9)), "Retention deleted # unread") == [log.metrics(4.9)["deleted_unread"]]
+
+
+@pytest.mark.parametrize(("key", "healthy_s", "at_s", "problem", "legend"), [
+    ("log-silent-follower", 4, 30, "Writes stalled: broker-2 cannot reach the leader", "link down"),
+    ("log-last-replica", 1, 9, "Offline: no running replica may become leader", "eligible leader replica"),
+    ("log-zombie", 3, 4.9, "A transaction left open at offset", "open transaction"),
+    ("log-group-two-owners", 11, 14.15, "Two owners: consumer-0 and consumer-2", "committed offset")])
+def test_problem_is_named_and_its_marks_are_in_the_legend(page, site, key, healthy_s, at_s, problem, legend):
+    log = Log(page, site, FakeCluster(key))
+    picture = log.drawn(at_s)
+    below = {"left": 0, "right": DESK[0], "top": max(panel["bottom"] for panel in picture["panels"]), "bottom": DESK[1]}
+    assert any(text.startswith(problem) for text in words(picture)) and any(text.startswith(legend) for text in texts_in(picture, below))
+    assert not any(text.startswith(problem) for text in words(log.drawn(healthy_s)))
+
+
+@pytest.mark.parametrize(("document", "at_s", "count"), [
+    ("log-first-records", 3.3, 3), ("log-zombie", 5.3, 2), ("log-last-replica", 9, 1),
+    (partitions(12), 1.9, 12), (partitions(200, 30), 1.9, 200)], ids=["three", "transactions", "offline", "twelve", "many"])
+def test_every_partition_and_node_fits_every_box_and_nothing_covers_text(page, site, document, at_s, count):
+    log = Log(page, site, FakeCluster(document))
+    for size in (DESK, COURSE, EMBED, PHONE, LANE):
+        picture = log.drawn(at_s, size)
+        boxes = [*picture["panels"], *picture["nodes"].values()]
+        assert len({panel["name"] for panel in picture["panels"]}) == count and set(picture["nodes"]) == set(log.nodes(at_s))
+        assert any(len(panel["rows"]) == 3 for panel in picture["panels"]), size
+        assert count > 12 or {panel["name"] for panel in picture["panels"]} <= set(words(picture)), size
+        assert all(0 <= box["left"] < box["right"] <= size[0] and 0 <= box["top"] < box["bottom"] <= size[1]
+                   for box in boxes + picture["texts"]), size
+        assert not [pair for group in (boxes, picture["texts"]) for pair in combinations(group, 2) if overlap(*pair)], size
+        wires = [{"left": x - 3, "right": x + 3, "top": y - 3, "bottom": y + 3} for wire in picture["wires"] for x, y in wire["points"]]
+        assert not [text for text in picture["texts"] for dot in picture["dots"] + wires if overlap(text, dot)], size
+        assert min(text["size"] for text in picture["texts"]) >= 10.95
+
+
+def test_controllers_are_small_unless_an_action_targets_one(page, site):
+    heights = []
+    for target in ("broker-0", "controller-0"):
+        picture = Log(page, site, FakeCluster(scenario({}, [(1, "crash", target)]))).drawn(2)
+        heights.append(picture["nodes"]["controller-1"]["bottom"] - picture["nodes"]["controller-1"]["top"])
+    assert heights[0] < 30 and heights[1] > 60
+
+
+def test_unhealthy_or_chosen_partition_is_the_expanded_one(page, site):
+    log = Log(page, site, FakeCluster(partitions(12)))
+    expanded = [[panel["name"] for panel in log.drawn(at_s, **view)["panels"] if panel["rows"]]
+                for at_s, view in ((0.9, {}), (1.9, {}), (1.9, {"partition": "t0-8"}))]
+    assert expanded == [["t0-0"], ["t0-1"], ["t0-8"]]
+
+
+def test_clicks_select_nodes_and_links_and_expand_a_partition(page, site):
+    log = Log(page, site, FakeCluster(partitions(12)), 1.9)
+    log.drawn(0)
+    canvas = page.locator(".lane-canvas")
+    box = canvas.bounding_box()
+    size = round(box["width"]), round(box["height"])
+    title = page.get_by_role("complementary", name="Inspector").get_by_role("heading", level=2)
+
+    def click(point, expected):
+        canvas.click(position=dict(zip("xy", point, strict=True)))
+        expect(title).to_have_text(expected)
+
+    picture = log.drawn(1.9, size)
+    for node in ("controller-2", "broker-1", "producer-0", "consumer-2"):
+        click(middle(picture["nodes"][node]), node)
+    wire = next(wire for wire in picture["wires"] if (wire["a"], wire["b"]) == ("controller-0", "controller-1"))
+    click(wire["points"][20], re.compile("controller-0.*controller-1"))
+    replicas = log.nodes(1.9)["controller-0"]["partitions"]["t0-8"]["replicas"]
+    click(middle(picture["panels"][8]), f"broker-{replicas[0]}")
+    click(middle(log.drawn(1.9, size, partition="t0-8")["panels"][8]["rows"][2]), f"broker-{replicas[2]}")
+
+
+def test_a_stroke_across_a_replication_link_cuts_it(page, site):
+    cluster = FakeCluster(scenario({"topics": {"partitions": 1, "replication_factor": 3, "placement": "0,1,2"}}))
+    log = Log(page, site, cluster, 2)
+    log.drawn(0)
+    box = page.locator(".lane-canvas").bounding_box()
+    picture = log.drawn(2, (round(box["width"]), round(box["height"])))
+    x, y = next(wire for wire in picture["wires"] if (wire["a"], wire["b"]) == ("broker-0", "broker-2"))["points"][30]
+    page.mouse.move(box["x"] + x - 25, box["y"] + y)
+    page.mouse.down()
+    page.mouse.move(box["x"] + x + 5, box["y"] + y, steps=3)
+    expect(page.locator(".stroke-words")).to_contain_text(re.compile("broker-0.*broker-2"))
+    page.mouse.up()
+    expect(page.locator(".cut-chip")).to_contain_text(re.compile("broker-0.*broker-2"))
+
+
+def test_run_stored_by_an_earlier_engine_is_drawn(page, site, tmp_path):
+    release = unpack(HERE / "fccde2f", tmp_path)
+    stored = release.rows("SELECT * FROM runs_run WHERE state = 'done' AND json_extract(document, '$.system') = 'replicated_log'")[0]
+    cluster = FakeCluster(json.loads(stored["document"]))
+    payloads = cluster.payloads[cluster.first[0]["id"]] = release.segments(stored)
+    cluster.first[0] |= {"segments": len(payloads), "window_ns": stored["window_ns"], "sample_ns": stored["sample_ns"]}
+    log = Log(page, site, cluster)
+    picture, nodes = log.drawn(0.25), log.nodes(0.25)
+    assert "log_starts" not in nodes["broker-0"]
+    for panel in picture["panels"]:
+        leader = nodes[f"broker-{nodes['controller-0']['partitions'][panel['name']]['leader']}"]
+        texts = texts_in(picture, panel)
+        assert leader["id"] in texts and numbers(texts, "high watermark #") == [leader["high_watermarks"][panel["name"]]]
+    assert len(picture["panels"]) == 3
