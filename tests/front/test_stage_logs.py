@@ -55,7 +55,7 @@ def test_three_to_nine_logs_leave_room_for_their_servers(ask, size):
 
 
 def test_no_log_area_without_space_or_logs(ask):
-    assert ask("layouts/logs.js", "logArea", 5, 530, 290) is None and ask("layouts/logs.js", "logArea", 0, 1074, 645) is None
+    assert ask("layouts/logs.js", "logArea", 5, 530, 170) is None and ask("layouts/logs.js", "logArea", 0, 1074, 645) is None
 
 
 def server(name, entries, snapshot=0, commit=0, state="up"):
@@ -125,7 +125,10 @@ WHERE = """async ([node, index]) => {
   const { columnsOf, logArea, placed } = await import("/static/distviz/layouts/logs.js");
   const canvas = document.querySelector(".lane-canvas");
   const { left, top } = canvas.getBoundingClientRect();
-  const area = logArea(5, canvas.clientWidth, canvas.clientHeight);
+  const { Picture } = await import("/static/distviz/systems/raft/raft.js");
+  const picture = new Picture([]);
+  picture.resize(canvas.clientWidth, canvas.clientHeight);
+  const area = logArea(5, picture.width, picture.height);
   const column = placed(columnsOf({ first: 1, last: 115, parting: [68, 70] }, area.fitting), area).find((one) => one.index === index);
   return [left + column.x + column.width / 2, top + area.y + area.head + (node + 0.5) * area.row];
 }"""

@@ -7,11 +7,9 @@ from playwright.sync_api import expect
 
 from tests.front.fake_cluster import FakeCluster
 
-COPIES = """async (nodes) => {
-  const { copiesOf, differing } = await import("/static/distviz/systems/replicated_store/trace/copies.js");
-  const { copiesText } = await import("/static/distviz/marks/value.js");
-  const copies = copiesOf(nodes, copiesText);
-  return { copies: Object.fromEntries(copies), differing: differing(copies) };
+COPIES = """async ([nodes, complete]) => {
+  const { replicaKeys } = await import("/static/distviz/systems/replicated_store/trace/copies.js");
+  return Object.fromEntries(replicaKeys(nodes, complete));
 }"""
 
 
@@ -20,44 +18,44 @@ def replica(number, store, state="up", **fields):
     return {"id": f"replica-{number}", "role": "replica", "state": state, "fields": {"store": store, **fields}, "durable": {"store": store}}
 
 
-def version(value):
+def version(value, counter=1):
     """A Version on the wire."""
-    return {"value": value, "tag": {"counter": 1, "by": "client-0", "operation": 1}}
+    return {"value": value, "tag": {"counter": counter, "by": "client-0", "number": 1}}
 
 
 @pytest.fixture
 def told(page, site):
     """What the browser makes of nodes."""
     page.goto(f"{site}/tests/front/charts/blank.html")
-    return lambda *nodes: page.evaluate(COPIES, json.loads(json.dumps(nodes)))
+    return lambda *nodes, complete=False: page.evaluate(COPIES, [json.loads(json.dumps(nodes)), complete])
 
 
-def groups(told, key):
-    """{replica: which of the values of `key` it has}."""
-    return {id: one["group"] for id, copies in told["copies"].items() for one in copies["keys"] if one["key"] == key}
+def standings(told, key):
+    """How the value of `key` compares, for each replica that lists it."""
+    return [held["standing"] for keys in told.values() for held in keys if held["key"] == key]
 
 
-def test_replicas_that_agree_bear_no_mark(told):
-    found = told(replica(0, {"x": version(5)}), replica(1, {"x": version(5)}), replica(2, {}))
-    assert found["differing"] == [] and groups(found, "x") == {"replica-0": -1, "replica-1": -1}
+def test_a_missing_key_is_stale_only_if_every_replica_should_have_it(told):
+    replicas = replica(0, {"x": version(5)}), replica(1, {"x": version(5)}), replica(2, {})
+    assert standings(told(*replicas), "x") == ["same", "same"]
+    assert standings(told(*replicas, complete=True), "x") == ["newest", "newest", "stale"]
 
 
-def test_each_value_that_replicas_disagree_on_has_a_mark_of_its_own(told):
-    found = told(replica(0, {"x": version(5), "y": version(1)}), replica(1, {"x": version(6), "y": version(1)}), replica(2, {"x": version(5)}))
-    assert found["differing"] == ["x"]
-    assert groups(found, "x") == {"replica-0": 0, "replica-1": 1, "replica-2": 0}
+def test_the_version_tag_decides_which_value_is_stale(told):
+    found = told(replica(0, {"x": version(6), "y": version(1)}), replica(1, {"x": version(5, 2), "y": version(1)}), replica(2, {"x": version(6)}))
+    assert standings(found, "x") == ["stale", "newest", "stale"] and standings(found, "y") == ["same", "same"]
 
 
 def test_what_a_crashed_replica_has_on_its_disk_makes_no_disagreement_of_those_that_are_up(told):
-    found = told(replica(0, {"x": version(5)}), replica(1, {"x": version(4)}, state="down"), replica(2, {"x": version(5)}))
-    assert groups(found, "x")["replica-0"] == -1
+    found = told(replica(0, {"x": version(5)}), replica(1, {"x": version(4, 2)}, state="down"), replica(2, {"x": version(5)}))
+    assert standings(found, "x")[::2] == ["same", "same"]
 
 
 def test_siblings_and_counters_are_told_by_their_values(told):
     siblings = {"values": [["client-0", 1, 10, "b"], ["client-1", 1, 11, "a"]], "seen": []}
-    found = told(replica(0, {"x": siblings, "n": {"counts": [["client-0", 2], ["client-1", 3]]}}, hints={"replica-1/x": version(1)}))
-    assert {one["key"]: one["text"] for one in found["copies"]["replica-0"]["keys"]} == {"x": "a | b", "n": "5"}
-    assert found["copies"]["replica-0"]["hints"] == 1
+    found = told(replica(0, {"x": siblings, "n": {"counts": [["client-0", 2], ["client-1", 3]]}}), replica(1, {"n": {"counts": []}}))
+    assert {held["key"]: held["values"] for held in found["replica-0"]} == {"x": ["a", "b"], "n": [5]}
+    assert standings(found, "n") == ["differs", "differs"]
 
 
 def test_the_headline_names_the_keys_that_differ(page, site):

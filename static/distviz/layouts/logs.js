@@ -1,32 +1,29 @@
 // Layout of the nodes' logs at the bottom of a picture: one row each, aligned by index. Long logs are elided.
 
 const SHARE = 0.34; // fraction of the picture's height
-const NODES_NEED = { wide: 270, tall: 316, rows: 250 }; // px of height; on a phone, more than RING_AT_MOST nodes form rows
-const MAX_RING = 6;
-const ROW = { wide: [17, 46], tall: [15, 24] };
+const NODES_NEED = 112; // px of height
+const ROW = { least: 14, wanted: 19, wide: 46, tall: 28 }; // a small picture gives logs more than their share, up to `wanted`
 const HEAD = 0.75; // height of the index header, in rows
-const FOOT = 18; // px for the legend
+const FOOT = 2;
 const MIN_FITTING = 10;
 const GAP_CELLS = 2;
 const STEP = 4;
 
 /** The area for `count` logs in a picture of width x height, or null if it would leave no space for the nodes.
- *  {x, y, width, height, row, head, foot: heights of a row, the index header and the legend, label, cell: widths of a name and an
+ *  {x, y, width, height, row, head: heights of a row and the index header, label, cell: widths of a name and an
  *  entry, fitting: entries per row}. */
 export function logArea(count, width, height) {
   const size = width < 560 ? "tall" : "wide";
   const margin = size === "tall" ? 8 : 16;
-  const foot = size === "tall" ? 6 : FOOT;
-  const rest = height - NODES_NEED[size === "tall" && count > MAX_RING ? "rows" : size];
-  const [least, most] = ROW[size];
-  const row = Math.min(most, Math.floor((Math.min(height * SHARE, rest) - foot) / (count + HEAD)));
+  const rowIn = (space) => Math.floor((space - FOOT) / (count + HEAD));
+  const row = Math.min(ROW[size], Math.max(rowIn(height * SHARE), Math.min(ROW.wanted, rowIn(height - NODES_NEED))));
   const head = Math.max(14, Math.round(row * HEAD));
-  const needed = head + count * row + foot;
-  if (!count || row < least) return null;
-  const label = size === "tall" ? 44 : Math.max(84, Math.round(row * 3));
+  const needed = head + count * row + FOOT;
+  if (!count || row < ROW.least) return null;
+  const label = size === "tall" ? 78 : Math.max(84, Math.round(row * 3));
   const inner = width - 2 * margin;
-  const cell = Math.min(Math.max(20, Math.round(row * 1.3)), Math.floor((inner - label) / MIN_FITTING));
-  return { x: margin, y: height - needed, width: inner, height: needed, row, head, foot, label, cell, fitting: Math.floor((inner - label) / cell) };
+  const cell = Math.min(Math.max(26, Math.round(row * 1.5)), Math.floor((inner - label) / MIN_FITTING));
+  return { x: margin, y: height - needed, width: inner, height: needed, row, head, label, cell, fitting: Math.floor((inner - label) / cell) };
 }
 
 /** Columns for the entries `first` to `last` when `fitting` of them fit. A column is {index}, or {from, until} for an elided range,

@@ -52,8 +52,8 @@ export function hueEntry(name) {
 }
 
 /** Spells out the short name of a node, for all nodes of its role: "a0 = acceptor-0". */
-export function shortNameEntry({ id, role }) {
-  return { key: `name ${role}`, words: `${shortId(id)} = ${id}` };
+export function shortNameEntry({ id, role }, short = shortId(id)) {
+  return { key: `name ${role}`, words: `${short} = ${id}` };
 }
 
 /** The `draw` of a small rectangle. `fill` and `edge` are functions from the theme to a colour, or null; `dash` applies to the edge. */

@@ -4,25 +4,28 @@
 import { fitText, roundRect, textWidth } from "../lib/canvas.js";
 import { number } from "../lib/format.js";
 import { t } from "../lib/text.js";
-import { differAt, entryAt, isStored } from "../trace/logs.js";
+import { differAt, entryAt, isGap, isStored } from "../trace/logs.js";
 import { hueOf } from "../trace/hue.js";
 import { cross, hatch } from "./badge.js";
 import { statusOf } from "./fields.js";
 import { hueColour } from "./hue.js";
 import { shortId, valueText } from "./value.js";
 import { plainWord } from "./field_labels.js";
+import { hueEntry, shortNameEntry, swatch } from "./legend_entries.js";
 
 const TWO_LINES = 32; // minimum row height in px for both the term and the command
 
 /** Draws `logs` (trace/logs.js) into `area`. `columns`: from `placed` in layouts/logs.js; `hues`: see marks/fields.js; `marked`:
- *  ids of highlighted nodes; `painted`: an initially empty Map that caches what is on the canvas, because drawing text is slow. */
-export function drawLogs(context, area, logs, columns, { hues, marked, painted }, theme) {
-  const view = { area, columns: columns.map((column) => ({ ...column, differs: column.index !== undefined && differAt(logs, column.index) })), hues, theme, painted };
+ *  ids of highlighted nodes; `painted`: an initially empty Map that caches what is on the canvas, because drawing text is slow;
+ *  `valueWords`: a written value in words. Returns the legend entries of what is shown. */
+export function drawLogs(context, area, logs, columns, { hues, marked, painted, valueWords }, theme) {
+  const view = { area, columns: columns.map((column) => ({ ...column, differs: column.index !== undefined && differAt(logs, column.index) })), hues, theme, painted, valueWords };
   if (isNew(painted, "columns", [logs.length, ...columns.map(({ x }) => x)])) {
     painted.clear();
     isNew(painted, "columns", [logs.length, ...columns.map(({ x }) => x)]);
     context.clearRect(area.x - 4, area.y, area.width + 8, area.height);
-    drawLegend(context, area, hues, theme);
+    Object.assign(context, { font: `450 11px ${theme.font}`, fillStyle: theme.ink3, textAlign: "left", textBaseline: "middle" });
+    context.fillText(t("log index"), area.x + 5, area.y + area.head / 2);
   }
   context.textBaseline = "middle";
   view.columns.forEach((column, nth) => {
@@ -31,6 +34,7 @@ export function drawLogs(context, area, logs, columns, { hues, marked, painted }
   });
   logs.forEach((log, nth) => drawLog(context, log, nth, marked.includes(log.node.id), view));
   context.textAlign = "left";
+  return legendOf(logs, view);
 }
 
 /** Records `parts` under `name` and returns whether they differ from what was painted there before. */
@@ -54,7 +58,7 @@ function drawLog(context, log, nth, marked, view) {
   const leads = !gone && Boolean(statusOf(node.fields, hues)?.leads);
   if (isNew(painted, `name ${nth}`, [node.id, gone, leads, node.hue, marked])) {
     cleared(context, area.x - 4, y, area.label + 2, area.row);
-    drawName(context, y, node, { gone, leads, marked }, view);
+    painted.set(`short ${nth}`, drawName(context, y, node, { gone, leads, marked }, view));
   }
   context.globalAlpha = gone ? 0.6 : 1;
   context.lineCap = "butt"; // cross() leaves round caps
@@ -75,7 +79,8 @@ function drawLog(context, log, nth, marked, view) {
       const found = entryAt(log, index);
       const full = !found?.voted && index <= log.committed;
       const stored = found !== null && isStored(log, index);
-      if (isNew(painted, `${nth} ${position}`, [index, found?.entry, full, stored, differs])) drawCell(context, cleared(context, ...box), found, { full, stored, differs }, view);
+      const look = { full, stored, differs, gap: isGap(log, index) };
+      if (isNew(painted, `${nth} ${position}`, [index, found?.entry, ...Object.values(look)])) drawCell(context, cleared(context, ...box), found, look, view);
     }
   });
   context.globalAlpha = 1;
@@ -103,7 +108,7 @@ function drawHead(context, { index, from, until, differs }, box, { theme }) {
   context.fillText(textWidth(context, text[0]) <= width - 2 ? text[0] : text[1], x + width / 2, y + height / 2);
 }
 
-/** The node's name; a leader's name has its hue as background. */
+/** The node's name; a leader's name has its hue as background. Returns whether it was abbreviated. */
 function drawName(context, y, node, { gone, leads, marked }, { area, theme }) {
   const { x, row, label } = area;
   const size = Math.max(11, Math.min(17, row * 0.45));
@@ -125,7 +130,9 @@ function drawName(context, y, node, { gone, leads, marked }, { area, theme }) {
   context.textAlign = "left";
   context.fillStyle = leads ? theme.ground : gone ? theme.ink2 : theme.ink;
   const room = x + label - 8 - from;
-  context.fillText(textWidth(context, node.id) <= room ? node.id : fitText(context, shortId(node.id), room), from, y + row / 2 + 0.5);
+  const short = textWidth(context, node.id) > room;
+  context.fillText(short ? fitText(context, shortId(node.id), room) : node.id, from, y + row / 2 + 0.5);
+  return short;
 }
 
 /** One hatched bar over all columns that a snapshot covers, and over half of a gap in which it ends. */
@@ -163,8 +170,9 @@ function dots(context, { x, y, width, height }, goesOn, theme) {
 }
 
 /** The cell of a log at one index, which may be empty. */
-function drawCell(context, place, found, { full, stored, differs }, { hues, theme }) {
+function drawCell(context, place, found, { full, stored, differs, gap }, { hues, theme, valueWords }) {
   if (differs) drawDiffering(context, place, theme);
+  if (gap) drawGap(context, place, theme);
   if (!found) return;
   const { entry, command } = found;
   const box = { x: place.x, y: place.y + 2, width: place.width - 3, height: place.height - 4 };
@@ -183,10 +191,17 @@ function drawCell(context, place, found, { full, stored, differs }, { hues, them
   context.fillStyle = full ? theme.ground : theme.ink;
   context.textAlign = "center";
   const term = termText(entry, hues);
-  const what = commandText(command);
+  const what = commandText(command, valueWords);
   const two = term && box.height + 4 >= TWO_LINES;
   write(context, box, two ? 0.36 : 0.52, 700, Math.min(20, box.height * (two ? 0.46 : 0.6)), term ? [term] : what, theme);
   if (two) write(context, box, 0.78, 500, box.height * 0.3, what, theme);
+}
+
+function drawGap(context, { x, y, width, height }, theme) {
+  const box = { x: x + 1, y: y + 3, width: width - 5, height: height - 6 };
+  hatch(context, box, theme.unknown, 4);
+  roundRect(context, box.x, box.y, box.width, box.height, 2);
+  Object.assign(context, { strokeStyle: theme.unknown, lineWidth: 1.5 }).stroke();
 }
 
 /** Writes the first of `texts` (longest first) that fits, or else the last one in a smaller font. */
@@ -196,7 +211,7 @@ function write(context, { x, y, width, height }, at, weight, size, texts, theme)
   context.font = font(size);
   const fitting = texts.find((text) => textWidth(context, text) <= room);
   if (fitting === undefined) context.font = font((size * room) / textWidth(context, texts.at(-1)));
-  context.fillText(fitting ?? fitText(context, texts.at(-1), room), x + width / 2, y + height * at + 0.5);
+  context.fillText(fitting ?? (textWidth(context, texts.at(-1)) <= room ? texts.at(-1) : "–"), x + width / 2, y + height * at + 0.5);
 }
 
 /** The number of an entry's term or ballot, or "" if it has none. */
@@ -205,20 +220,29 @@ function termText(entry, { names }) {
   return value === undefined || value === null ? "" : String(value.number ?? value);
 }
 
-/** Labels for a command, longest first: "x 3", "x". A command without a key is labelled with its name. */
-function commandText({ f, key, value }) {
+/** Labels for a command, longest first: "x=3", "x". A command without a key is labelled with its name. */
+function commandText({ f, key, value }, valueWords) {
   if (typeof key !== "string") return [plainWord(f ?? "")];
-  return typeof value === "string" ? [`${key} ${value}`, key] : [`${key}?`, key];
+  return typeof value === "string" ? [`${key}=${valueWords(value)}`, `${key}=`] : [t("read {key}", { key }), `${key}?`];
 }
 
-function drawLegend(context, { x, y, width, height, foot, label }, { names: [name = "term"] }, theme) {
-  if (foot < 16) return;
-  context.font = `400 11px ${theme.font}`;
-  context.textBaseline = "middle";
-  context.textAlign = "left";
-  context.fillStyle = theme.ink3;
-  const text = t("Number and colour: {term}. Filled: committed. Dashed: not yet on disk. ≠: logs diverge.", { term: plainWord(name) });
-  context.fillText(fitText(context, text, width - label), x + label, y + height - 8);
+function legendOf(logs, { area, columns, hues, painted }) {
+  const cells = logs.flatMap((log) => columns.filter(({ index }) => index > log.compacted && entryAt(log, index)).map(({ index }) => ({ log, index, ...entryAt(log, index) })));
+  const isFull = ({ log, index, voted }) => !voted && index <= log.committed;
+  const termed = ({ entry }) => termText(entry, hues) !== "";
+  const commands = cells.filter((cell) => area.row >= TWO_LINES || !termed(cell)).map(({ command }) => command).filter(({ key }) => typeof key === "string");
+  const grey = (theme) => theme.ink3;
+  return [
+    cells.some(termed) && { ...hueEntry(hues.names[0]), words: t("colour, number: {name}", { name: plainWord(hues.names[0]) }) },
+    cells.some(isFull) && { key: "committed", words: t("committed"), draw: swatch(grey) },
+    !cells.every(isFull) && { key: "uncommitted", words: t("not committed"), draw: swatch(null, grey) },
+    cells.some(({ log, index }) => !isStored(log, index)) && { key: "unsynced entry", words: t("not yet on disk"), draw: swatch(null, grey, [2, 2]) },
+    logs.some((log) => columns.some(({ index }) => isGap(log, index)))
+      && { key: "gap", words: t("missing entry"), draw: (context, x, y, theme) => drawGap(context, { x: x - 7, y: y - 8, width: 16, height: 16 }, theme) },
+    columns.some(({ differs }) => differs) && { key: "differs", words: t("≠ logs diverge"), draw: swatch((theme) => theme.failedSoft) },
+    commands.length > 0 && { key: "commands", words: t("x= write, x? read"), values: commands.map(({ value }) => value) },
+    ...logs.filter((_, nth) => painted.get(`short ${nth}`)).map(({ node }) => shortNameEntry(node)),
+  ].filter(Boolean);
 }
 
 /** The tooltip of an entry: its content and commit status. */

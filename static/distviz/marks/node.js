@@ -37,7 +37,7 @@ function clockWords({ skew_ms: skew, drift_ppm: drift }) {
 }
 
 /** Draw `view` = {node, ills, hues (see trace/hue.js), timers: how many are pending,
- *  selected, hovered, copies: of nodes that keep keys, {draw(context, area, theme), differs, fields: those that it replaces}} into `box`.
+ *  selected, hovered} into `box`.
  *  Returns the Set of the marks that it used: keys of marks/legend_entries.js, and "short_name". */
 export function drawNode(context, box, view, theme) {
   const marks = new Set(view.ills);
@@ -164,8 +164,7 @@ function drawCard(context, box, view, theme) {
   const status = said ? null : statusOf(node.fields, hues);
   const top = line + (tall ? 13 : 10);
   const area = { x: left, y: top, width: right - left, height: box.y + box.height - 5 - top };
-  if (view.copies) shorten(area, view.copies.draw(context, area, theme));
-  const rows = rowsOf(node, hues).filter(({ name }) => !view.copies?.fields.has(name));
+  const rows = rowsOf(node, hues);
   if (status) rows.unshift({ name: "", value: status.value, log: null, committed: null, hue: -1, disk: null });
   if (area.height <= 9) return;
   if (rows.length) return drawRows(context, area, rows, hues, theme, Boolean(hues.cards?.[node.role]));
@@ -173,11 +172,6 @@ function drawCard(context, box, view, theme) {
   context.font = `400 11px ${theme.font}`;
   context.fillStyle = theme.ink3;
   context.fillText(fitText(context, t("empty disk"), area.width), left, top + 7);
-}
-
-function shorten(area, by) {
-  area.y += by;
-  area.height -= by;
 }
 
 /** The signs, the id, how it is or what it is doing, and room for its timers at the right end. Returns whether there
@@ -222,8 +216,7 @@ function drawCompact(context, box, view, theme) {
   context.fillStyle = leads ? theme.ground : isGone(node) ? theme.ink3 : theme.ink;
   context.fillText(nameIn(context, node, right - from, hues), from, line);
   const area = { x: left, y: box.y + 18, width: right - left, height: box.height - 22 };
-  if (second && view.copies) view.copies.draw(context, area, theme);
-  else if (second) underName(context, area, node, hues, theme);
+  if (second) underName(context, area, node, hues, theme);
 }
 
 /** One line of a small card: the log, or what it is doing, or the ballot. */
@@ -237,7 +230,7 @@ function underName(context, area, node, hues, theme) {
   context.fillText(fitText(context, text, area.width), area.x, area.y + Math.min(6, area.height / 2));
 }
 
-function drawCell(context, { x, y, width, height }, { node, ills, copies, hues }, theme) {
+function drawCell(context, { x, y, width, height }, { node, ills, hues }, theme) {
   const gone = isGone(node);
   roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, 2);
   context.fillStyle = gone ? theme.stoppedSoft : node.hue >= 0 ? hueColour(theme, node.hue) : theme.line2;
@@ -248,10 +241,6 @@ function drawCell(context, { x, y, width, height }, { node, ills, copies, hues }
     context.stroke();
   }
   const size = Math.min(5, width * 0.28, height * 0.28);
-  if (copies?.differs) {
-    context.fillStyle = theme.failed;
-    context.fillRect(x + width * 0.6, y, width * 0.4, height * 0.4);
-  }
   if (ills.length && size >= 2) return BADGES[ills[0]](context, x + width / 2, y + height / 2, size, theme);
   if (width < 24) return;
   context.font = `600 11px ${theme.font}`;

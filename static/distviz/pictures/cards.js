@@ -51,6 +51,7 @@ export class Picture {
     const timers = this.#timersByNode(shown);
     this.#drawWires(shown, view);
     this.#drawNodes(shown, timers, view);
+    this.drawBeside(shown, view);
     const top = this.contexts[2];
     top.clearRect(0, 0, this.width, this.canvasHeight);
     this.timed = false;
@@ -66,7 +67,7 @@ export class Picture {
     const { strip, theme, couriers, contexts: [, context] } = this;
     if (!strip.lines) return;
     const { count, hue } = couriers.buffer;
-    const coloured = this.system.hue?.length > 0 && (shown.nodes.some((node) => node.hue >= 0) || hue.subarray(0, count).some((number) => number >= 0));
+    const coloured = this.system.hue?.length > 0 && (this.hasHues(shown) || hue.subarray(0, count).some((number) => number >= 0));
     const others = distinct([
       ...this.legend(shown, view), coloured && hueEntry(this.system.hue[0]), ...this.nodeEntries.flat(),
       ...[...(this.wires.marks ?? [])].map(markEntry), this.timed && markEntry("timer"),
@@ -107,6 +108,14 @@ export class Picture {
   legend() {
     return [];
   }
+
+  /** Whether a node is drawn in the colour of a ballot or term. */
+  hasHues({ nodes }) {
+    return nodes.some(({ hue }) => hue >= 0);
+  }
+
+  /** Draws what else belongs on the canvas of the nodes, given (shown, view), before the legend is made. */
+  drawBeside() {}
 
   /** Boxes {x, y, width, height} with text, other than nodes, that messages must not cover. */
   textAreas() {

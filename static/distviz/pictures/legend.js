@@ -12,7 +12,7 @@ const NOTE = 190;
 
 /** The number of lines that suits a picture of this size. */
 export function legendLines(width, height) {
-  if (height < 200) return 1;
+  if (height < 200) return width < 560 ? 2 : 1;
   if (width < 560) return height < 300 ? 3 : 4;
   return width < 900 && height >= 420 ? 3 : 2;
 }

@@ -66,17 +66,19 @@ export class Wires {
     return back ? `${this.nodes[b].id}->${this.nodes[a].id}` : `${this.nodes[a].id}->${this.nodes[b].id}`;
   }
 
-  /** Draw everything: `cut` and `links` as a frame gives them, `marked`: "a->b" of links to be pointed out. */
-  draw(context, { index, cut, links }, marked, theme) {
+  /** Draw everything: `cut` and `links` as a frame gives them, `marked`: "a->b" of links to be pointed out.
+   *  `omitsCut(a, b)`: whether to leave out a broken link between two places; `colourOf(a, b)`: the colour of a working one. */
+  draw(context, { index, cut, links }, marked, theme, { omitsCut = () => false, colourOf = () => theme.line } = {}) {
     const cuts = this.#cuts(index, cut);
     Object.assign(this, { labels: [], marks: new Set() });
     const pale = this.all().length > 60;
     for (const one of this.quiet ? [] : this.all()) {
       if (cuts.has(one.a * PLACES + one.b)) continue;
       context.globalAlpha = pale ? 0.55 : 1;
-      drawWire(context, one.points, theme.line);
+      drawWire(context, one.points, colourOf(one.a, one.b));
     }
     context.globalAlpha = 1;
+    for (const [key, { one: { a, b } }] of cuts) if (omitsCut(a, b)) cuts.delete(key);
     for (const { one } of cuts.values()) drawWire(context, one.points, theme.failed, 1, [4, 5]);
     for (const name of marked) this.#mark(context, name, index, theme);
     for (const { one, there, back } of cuts.values()) this.#chip(context, one, there, back, cuts.size, theme);

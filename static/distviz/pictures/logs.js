@@ -2,15 +2,27 @@
 
 import { columnsOf, logArea, placed } from "../layouts/logs.js";
 import { drawLogs, entryWords } from "../marks/logs.js";
+import { stringText } from "../marks/value.js";
 import { extentOf, logsOf } from "../trace/logs.js";
 import { Picture as Cards } from "./cards.js";
 
 /** Shows only the cards if the system declares no `logs` or there is no space for them. */
 export class Picture extends Cards {
-  draw(view) {
-    const shown = super.draw(view);
-    if (shown && this.area) this.#drawLogs(shown, view);
-    return shown;
+  drawBeside(shown, view) {
+    if (this.area) this.#drawLogs(shown, view);
+  }
+
+  legend() {
+    return this.area ? this.logEntries : [];
+  }
+
+  textAreas() {
+    return this.area ? [this.area] : [];
+  }
+
+  /** A written value in words. */
+  valueWords(value) {
+    return stringText(value);
   }
 
   /** Omits the logs from the cards when they are shown below. */
@@ -37,7 +49,8 @@ export class Picture extends Cards {
     this.cacheKey = cacheKey;
     this.logs = logs;
     this.columns = placed(columnsOf(this.extent, this.area.fitting), this.area);
-    drawLogs(this.contexts[1], this.area, logs, this.columns, { hues: this.huesOf(shown), marked, painted: this.cells }, this.theme);
+    const options = { hues: this.huesOf(shown), marked, painted: this.cells, valueWords: (value) => this.valueWords(value) };
+    this.logEntries = drawLogs(this.contexts[1], this.area, logs, this.columns, options, this.theme);
   }
 
   #statusOf({ fields }) {

@@ -37,6 +37,18 @@ export function entryAt({ list, votes, compacted }, index) {
   return found ? { entry: found, command: found.command ?? found, voted: !entry } : null;
 }
 
+/** Whether a log has no entry at `index` although it has later ones. */
+export function isGap(log, index) {
+  return index > log.compacted && index < log.last && !entryAt(log, index);
+}
+
+/** The first index at which a log has a gap, or null. A list has none. */
+export function firstGap(log) {
+  if (Array.isArray(log.list)) return null;
+  for (let index = log.compacted + 1; index < log.last; index += 1) if (isGap(log, index)) return index;
+  return null;
+}
+
 /** A comparison key for the entry at an index; "" if there is none. An accepted entry is keyed by its command. */
 function keyAt(log, index) {
   const found = entryAt(log, index);

@@ -1,21 +1,31 @@
-// The stage of Multi-Paxos: the usual picture, and a status line about leaders and quorums.
+// The stage of Multi-Paxos: its picture, and a status line about leaders and quorums.
 
 import { OUTAGE, finding } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
+import { leaderPicture } from "../consensus/leader_picture.js";
 import { leaderFindings } from "../consensus/status.js";
 
-const findings = leaderFindings({
+const PROTOCOL = {
   leads: ({ phase }) => phase === "leading",
   round: ({ ballot }) => ballot?.number ?? 0,
   voters: (servers) => servers,
   used: ({ log = {}, accepted = {}, floor }) => floor > 0 || Object.keys(log).length + Object.keys(accepted).length > 0,
   numbered: (node, ballot) => t("{node} (ballot {ballot})", { node, ballot }),
   contested: (ballot) => finding(OUTAGE, t("no server completes phase 1, and the ballot number has reached {ballot}", { ballot }), { label: t("Livelock") }),
-});
+  status: ({ phase }) => (phase === "preparing" ? t("candidate") : t("follower")),
+  roundLine({ phase, ballot, promised }, hue) {
+    const followed = phase === "following" ? promised : ballot;
+    return { text: followed ? t("ballot {ballot}", { ballot: followed.number }) : t("no promise yet"), hue };
+  },
+  votes: ({ phase, promises }) => (phase === "preparing" ? Object.keys(promises).length : null),
+  applied: ({ applied }) => applied,
+};
+
+export const Picture = leaderPicture(PROTOCOL);
 
 /** See stage/adapters.js. */
 export function adapt() {
-  return { findings };
+  return { findings: leaderFindings(PROTOCOL) };
 }
 
 export const fieldLabels = () => ({

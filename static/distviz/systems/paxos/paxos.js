@@ -1,13 +1,12 @@
-// The stage of single-decree Paxos: the usual picture, and a status line about the value, quorums and duelling proposers.
+// The stage of single-decree Paxos: its picture, and a status line about the value, quorums and duelling proposers.
 
 import { listed, number } from "../../lib/format.js";
 import { DEGRADED, HEALTHY, OUTAGE, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { noQuorum } from "../consensus/quorum.js";
+import { ACTIVE, isDuelling, quorumsOf } from "./progress.js";
 
-const ACTIVE = ["preparing", "accepting", "preempted"];
-/** The number of attempts per proposer from which a duel counts as a livelock. */
-const DUEL_FROM = 4;
+export { Picture } from "./picture.js";
 
 function findings({ frame: { nodes, cut }, run: { config }, service, faults }) {
   const active = nodes.filter(({ role, state, fields }) => role === "proposer" && state === "up" && ACTIVE.includes(fields.phase));
@@ -26,14 +25,13 @@ function findings({ frame: { nodes, cut }, run: { config }, service, faults }) {
 /** Each phase has its own quorum: a proposer that has its promises needs only that of phase 2. */
 function blocked(active, nodes, cut, config) {
   const acceptors = nodes.filter(({ role }) => role === "acceptor");
-  const usual = config.faulty === "quorum_is_not_a_majority" ? Math.max(1, acceptors.length >> 1) : (acceptors.length >> 1) + 1;
-  const [first, second] = [config.promise_quorum ?? usual, config.accept_quorum ?? usual];
+  const [first, second] = quorumsOf(acceptors.length, config);
   const each = active.map((node) => noQuorum([node], acceptors, node.fields.phase === "accepting" ? second : Math.max(first, second), cut));
   return each.includes(null) ? null : each[0];
 }
 
 function duel(active) {
-  const rivals = active.filter(({ fields }) => fields.tries >= DUEL_FROM && fields.refused >= DUEL_FROM - 1);
+  const rivals = active.filter(({ fields }) => isDuelling(fields));
   const values = { nodes: named(rivals), ballot: number(Math.max(...rivals.map(({ fields }) => fields.number))) };
   return rivals.length > 1 && finding(OUTAGE, t("{nodes} keep preempting each other; the ballot number has reached {ballot} and no value has been learned", values), { label: t("Livelock") });
 }

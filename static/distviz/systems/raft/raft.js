@@ -1,7 +1,9 @@
-// The stage of Raft: the usual picture, and a status line about leaders and quorums.
+// The stage of Raft: its picture, and a status line about leaders and quorums.
 
 import { OUTAGE, finding } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
+import { plainWord } from "../../marks/field_labels.js";
+import { leaderPicture } from "../consensus/leader_picture.js";
 import { leaderFindings } from "../consensus/status.js";
 
 /** The members of the leader's configuration, or without a leader, of the newest configuration. */
@@ -11,18 +13,24 @@ function voters(servers, leader) {
   return members ? servers.filter(({ id }) => members.includes(id)) : servers;
 }
 
-const findings = leaderFindings({
+const PROTOCOL = {
   leads: ({ standing }) => standing === "leader",
   round: ({ term }) => term,
   voters,
   used: ({ log, snapshot }) => log?.length > 0 || snapshot?.last_index > 0,
   numbered: (node, term) => t("{node} (term {term})", { node, term }),
   contested: (term) => finding(OUTAGE, t("elections keep failing, and there is still no leader in term {term}", { term }), { label: t("No leader") }),
-});
+  status: ({ standing }) => plainWord(standing),
+  roundLine: ({ term }) => ({ text: t("term {term}", { term }), hue: term }),
+  votes: ({ standing, votes }) => (standing === "candidate" ? votes.length : null),
+  applied: ({ last_applied }) => last_applied,
+};
+
+export const Picture = leaderPicture(PROTOCOL);
 
 /** See stage/adapters.js. */
 export function adapt() {
-  return { findings };
+  return { findings: leaderFindings(PROTOCOL) };
 }
 
 export const fieldLabels = () => ({

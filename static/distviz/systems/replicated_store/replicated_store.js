@@ -1,41 +1,19 @@
-// The picture of a replicated store: cards by role, and on each replica the values of its keys, marked where replicas disagree.
+// The stage of a replicated store: its picture, the count of divergent keys, and the chart of stale reads.
 
 import { number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { copiesText } from "../../marks/value.js";
-import { differs, drawCopies } from "./marks/copies.js";
-import { copiesOf } from "./trace/copies.js";
-import { Picture as Cards } from "../../pictures/cards.js";
 import { Stalenesses } from "./staleness.js";
 import { findings, workloadOf } from "./status.js";
 
+export { Picture } from "./picture.js";
+
 const NAMED_AT_MOST = 4;
-const FIELDS = new Set(["store", "hints"]);
-
-export class Picture extends Cards {
-  know({ nodes }) {
-    if (this.known === nodes) return;
-    const before = this.copies;
-    this.known = nodes;
-    this.copies = new Map([...copiesOf(nodes, copiesText)].map(([id, { keys, hints }]) => {
-      const sign = `${hints}/${keys.map(({ key, text, group }) => `${key} ${text} ${group}`).join()}`;
-      const old = before?.get(id);
-      const draw = (context, area, theme) => drawCopies(context, area, { keys, hints }, theme);
-      return [id, old?.sign === sign ? old : { sign, draw, differs: differs({ keys }), fields: FIELDS }];
-    }));
-  }
-
-  particulars({ id }) {
-    return { copies: this.copies.get(id) };
-  }
-}
 
 /** Where the replicas disagree; see stage/adapters.js. */
 export function headline({ nodes, gauges: { divergent } }) {
-  const copies = copiesOf(nodes, copiesText);
-  if (!copies.size) return [];
+  if (!nodes.some(({ fields }) => fields.store)) return [];
   const keys = divergent > NAMED_AT_MOST ? [] : divergentKeys(nodes, divergent);
-  const hints = [...copies.values()].reduce((sum, one) => sum + one.hints, 0);
+  const hints = nodes.reduce((sum, { fields }) => sum + Object.keys(fields.hints ?? {}).length, 0);
   return [
     { key: "differ", title: t("divergent keys"), tone: divergent > 0 ? "bad" : "", hint: t("Counts running replicas only."),
       value: keys.length ? t("{count} ({keys})", { count: number(divergent), keys: keys.join(t(", ")) }) : Number.isFinite(divergent) ? number(divergent) : t("unknown") },

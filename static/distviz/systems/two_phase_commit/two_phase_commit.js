@@ -1,10 +1,12 @@
-// The stage of atomic commit: the usual picture, and a status line about participants that are blocked in doubt.
+// The stage of atomic commit: its picture, and a status line about participants that are blocked in doubt.
 
 import { number } from "../../lib/format.js";
 import { DEGRADED, OUTAGE, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { reachable } from "../consensus/quorum.js";
 import { TRANSACTIONS } from "../consensus/transactions.js";
+
+export { Picture } from "./picture.js";
 
 /** Blocked: in doubt for far longer than a transaction takes, or, in 2PC, without its coordinator after asking the other participants
  *  has had time to help. 3PC and Paxos Commit decide without the coordinator. */

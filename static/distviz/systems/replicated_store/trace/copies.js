@@ -1,27 +1,34 @@
-// What replicas keep of the same keys: which value each has, and where they disagree.
+// The values that replicas hold of each key, and which of them are stale.
 
-/** Map of a replica's id to {keys: [{key, state, text, group}], hints: how many it keeps for others}: group is -1 where all that are up
- *  and have the key have the same value of it, else the number of the value among them. `textOf`: a value in words. */
-export function copiesOf(nodes, textOf) {
+/** A Map from a replica's id to [{key, values: several if they are siblings, standing}], by key. `standing` compares it with the running
+ *  replicas: "same", or "newest" or "stale" by the versions' tags, or "differs" where versions have no order. `complete`: whether every
+ *  replica should have every key, so that a missing one is stale. */
+export function replicaKeys(nodes, complete) {
   const replicas = nodes.filter((node) => heldBy(node) !== null);
-  const values = new Map();
-  for (const node of replicas) {
-    if (node.state !== "up" && node.state !== "paused") continue;
-    for (const [key, state] of Object.entries(heldBy(node))) {
-      if (!values.has(key)) values.set(key, []);
-      const text = textOf(stateOf(state));
-      if (!values.get(key).includes(text)) values.get(key).push(text);
-    }
-  }
-  return new Map(replicas.map((node) => [node.id, { keys: keysOf(node, values, textOf), hints: Object.keys(node.fields.hints ?? {}).length }]));
+  const running = replicas.filter(({ state }) => state === "up" || state === "paused").map(heldBy);
+  const all = [...new Set(running.flatMap(Object.keys))];
+  return new Map(replicas.map((node) => {
+    const store = heldBy(node);
+    const keys = [...new Set([...Object.keys(store), ...(complete ? all : [])])].sort();
+    return [node.id, keys.map((key) => {
+      const others = running.filter((other) => complete || key in other).map((other) => other[key] ?? null);
+      return { key, values: stateOf(store[key] ?? null), standing: standingOf(store[key] ?? null, others) };
+    })];
+  }));
 }
 
-function keysOf(node, values, textOf) {
-  return Object.entries(heldBy(node)).map(([key, state]) => {
-    const text = textOf(stateOf(state));
-    const among = values.get(key) ?? [];
-    return { key, text, group: among.length > 1 || (among.length === 1 && among[0] !== text) ? among.indexOf(text) : -1 };
-  }).sort((a, b) => (a.key < b.key ? -1 : 1));
+function standingOf(state, others) {
+  const text = JSON.stringify(stateOf(state));
+  const different = others.filter((other) => JSON.stringify(stateOf(other)) !== text);
+  if (!different.length) return "same";
+  if (state === null) return "stale";
+  if (different.some((other) => other !== null && !(other.tag && state.tag))) return "differs";
+  return different.some((other) => other !== null && isLater(other.tag, state.tag)) ? "stale" : "newest";
+}
+
+function isLater(tag, than) {
+  const part = ["counter", "by", "number"].find((name) => tag[name] !== than[name]);
+  return part !== undefined && tag[part] > than[part];
 }
 
 /** The field `store` of a node, of one that is down what its disk holds of it; null of a node without. */
@@ -36,11 +43,4 @@ function stateOf(state) {
   if ("counts" in state) return [state.counts.reduce((sum, [, count]) => sum + count, 0)];
   if (Array.isArray(state.values)) return state.values.map((one) => (Array.isArray(one) ? one.at(-1) : one)).sort();
   return "value" in state ? [state.value] : [state];
-}
-
-/** The keys of which replicas hold different values, in order. */
-export function differing(copies) {
-  const found = new Set();
-  for (const { keys } of copies.values()) for (const { key, group } of keys) if (group >= 0) found.add(key);
-  return [...found].sort();
 }

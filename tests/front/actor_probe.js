@@ -1,0 +1,83 @@
+// Draws an actor system's picture on canvases that record their texts and paths. Used by test_protocol_pictures.py.
+
+import { readTheme } from "/static/distviz/lib/canvas.js";
+import { actors } from "/static/distviz/stage/adapter_actors.js";
+import { LOOK } from "/static/distviz/trace/messages.js";
+import { TraceStore } from "/static/distviz/trace/store.js";
+
+const LINGER_S = 0.45;
+let [store, run, Picture, theme] = [];
+
+/** Loads a run: its segments in base64, its document and its system. */
+export async function load(payloads, loaded, system) {
+  const sheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href: "/static/distviz/style/tokens.css" });
+  await new Promise((resolve) => document.head.append(Object.assign(sheet, { onload: resolve })));
+  [run, theme, store] = [loaded, readTheme(), Object.assign(new TraceStore(loaded), { system })];
+  for (const [number, text] of payloads.entries()) await store.put(number, Uint8Array.from(atob(text), (sign) => sign.charCodeAt(0)));
+  ({ Picture } = await import(`/static/distviz/systems/${system.key}/${system.key}.js`));
+  return store;
+}
+
+/** Makes `context` list its texts with their boxes, and its paths: {x, y of the first point, form: the same wherever and however large
+ *  the path is drawn}. */
+function record(context) {
+  const [texts, paths] = [[], []];
+  let path = [];
+  const before = (name, listener) => {
+    const original = context[name].bind(context);
+    context[name] = (...given) => (listener(...given), original(...given));
+  };
+  before("fillText", (text, x, y) => {
+    const { actualBoundingBoxLeft: left, actualBoundingBoxRight: right, actualBoundingBoxAscent: up, actualBoundingBoxDescent: down } = context.measureText(text);
+    if (text.trim()) texts.push({ text, x: x - left, y: y - up, width: left + right, height: up + down, size: parseFloat(/([\d.]+)px/.exec(context.font)[1]) });
+  });
+  before("beginPath", () => paths.push((path = [])));
+  for (const name of ["moveTo", "lineTo", "arc"]) before(name, (x, y) => path.push({ name, x, y }));
+  for (const name of ["fill", "stroke"]) before(name, () => path.push({ name }));
+  const formOf = (steps) => steps.map(({ name, x, y }, nth) => (name === "lineTo" && nth ? Math.round(5 * Math.atan2(y - steps[nth - 1].y, x - steps[nth - 1].x)) : name)).join();
+  return { texts, paths: () => paths.filter((steps) => steps[0]?.x !== undefined).map((steps) => ({ ...steps[0], form: formOf(steps) })) };
+}
+
+const inside = (box, { x, y }) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
+const meet = (a, b) => a.x + 1 < b.x + b.width && b.x + 1 < a.x + a.width && a.y + 1 < b.y + b.height && b.y + 1 < a.y + a.height;
+
+/** What a new picture of this size shows at `t_ns`. */
+export function look(width, height, t_ns) {
+  const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));
+  picture.setTheme(theme);
+  picture.resize(width, height);
+  const [links, nodes, top] = picture.contexts.map(record);
+  const shown = picture.draw({ store, run, t_ns, linger_ns: LINGER_S * 1e9 * actors.pace(store), dots_at_most: 500 });
+  const inLegend = ({ y }) => y >= picture.height;
+  const texts = [...links.texts, ...nodes.texts];
+  const copy = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
+  copy.drawImage(picture.canvases[2], 0, 0, width, height);
+  const { data } = copy.getImageData(0, 0, width, height);
+  const isCovered = (box) => {
+    for (let y = Math.round(box.y); y < Math.round(box.y + box.height); y += 1) {
+      for (let x = Math.round(box.x); x < Math.round(box.x + box.width); x += 1) if (data[4 * (y * width + x) + 3] > 40) return true;
+    }
+    return false;
+  };
+  const samples = new Set(nodes.paths().filter(inLegend).map(({ form }) => form));
+  const { buffer, visible } = picture.couriers;
+  const flying = Array.from({ length: buffer.count }, (_, at) => at).filter((at) => visible[at] && buffer.look[at] <= LOOK.TRAIL);
+  return {
+    texts: [...texts, ...top.texts].filter((text) => !inLegend(text)).map(({ text }) => text),
+    legend: texts.filter(inLegend).map(({ text }) => text),
+    cards: Object.fromEntries(shown.nodes.map(({ id }) => [id, texts.filter((text) => inside(picture.boxOf(id, shown), text)).map(({ text }) => text).join(" ")])),
+    covered: texts.filter(isCovered).map(({ text }) => text),
+    colliding: texts.filter((a, nth) => a.size < 11 || a.x < 0 || a.x + a.width > width || texts.slice(nth + 1).some((b) => meet(a, b))).map(({ text }) => text),
+    unexplained: top.paths().filter(({ form }) => !samples.has(form)).map(({ form }) => form),
+    kinds: [...new Set(flying.map((at) => store.system.messages[buffer.kind[at]].title))],
+    linksDown: links.paths().some(({ form }) => form === "arc,fill,stroke"),
+    logRows: picture.area ? picture.logs.length : 0,
+  };
+}
+
+/** The ids of the reads that the picture would mark as stale. */
+export async function staleReads() {
+  const { operationsOf } = await import("/static/distviz/systems/consensus/operations.js");
+  const rows = store.segments().flatMap(({ tables }) => tables.operations ?? []);
+  return rows.filter((row) => operationsOf(store).missedBy(row)).map(({ id }) => id);
+}

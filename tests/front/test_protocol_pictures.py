@@ -1,0 +1,119 @@
+"""The pictures of Paxos, Multi-Paxos, Raft, atomic commit and the store name each fault in words and explain every mark."""
+
+import base64
+import re
+
+import pytest
+
+from simulator.judges.consistency.anomalies import witnesses
+from simulator.judges.consistency.history import of_rows
+from simulator.scenarios import library, play
+from tests.front.fake_cluster import FakeCluster
+
+pytestmark = pytest.mark.proof
+
+CALL = """async ([name, ...given]) => {
+  const result = await (await import("/tests/front/actor_probe.js"))[name](...given);
+  return name === "load" ? null : result;
+}"""
+DESK = (1074, 620)
+SIZES = [DESK, (660, 330), (780, 270), (364, 400)]
+"""The picture on a desktop, in the course, in an embed and on a phone."""
+MOMENTS = {
+    "paxos-duel": (5.07, {"proposer-0": "duelling", "proposer-1": "duelling", "acceptor-0": "nothing accepted"}),
+    "paxos-lost-disk": (2.6, {"acceptor-1": "lost its disk", "proposer-0": "learned A", "proposer-1": "learned B"}),
+    "multi-paxos-gap": (3.2, {"server-2": "crashed", "server-0": "entry 3 is missing|gap at 3"}),
+    "multi-paxos-isolated-leader": (8, {"server-2": "old leader"}),
+    "raft-log-repair": (2.02, {"server-0": "old leader", "server-2": "leader", "server-4": "crashed"}),
+    "raft-stale-read": (2.23, {"server-0": "old leader", "client-1": "stale read"}),
+    "commit-crash-all-voted-yes": (4.5, {"coordinator-0": "crashed", "participant-0": "blocked.* voted yes on a7"}),
+    "commit-three-phase-cut-in-two": (4.6, {"participant-0": "committed a1", "participant-1": "aborted a1"}),
+    "commit-deadlocks": (0.77, {"participant-0": "deadlock.* a12 waits for"}),
+    "store-cut-available": (40, {"replica-3": r"x ?= ?#259", "replica-0": r"x ?= ?#270", "client-4": "stale read"}),
+    "store-split-brain": (3.1, {"replica-0": "split brain", "replica-1": "split brain"}),
+}
+"""Scenario -> (a second of its story, {node: a pattern of what its card must say then})."""
+SHORT_WORDS = {"a", "at", "by", "in", "is", "it", "ms", "no", "of", "on", "s", "to", "up", "op"}
+"""Words of one or two letters that need no explanation; "op" is that of "no-op"."""
+NAMES = re.compile(r"[a-cx-zA-E]")
+"""Keys, and the values of Paxos."""
+
+
+class Probe:
+    """A scenario's run, loaded into the page."""
+
+    def __init__(self, page, site, key):
+        self.page, cluster = page, FakeCluster(key)
+        [self.run] = cluster.runs.values()
+        page.goto(f"{site}/tests/front/charts/blank.html")
+        self.call("load", [base64.b64encode(payload).decode() for payload in cluster.payloads[self.run["id"]]], self.run, cluster.system)
+
+    def call(self, *given):
+        """Calls a function of actor_probe.js."""
+        return self.page.evaluate(CALL, list(given))
+
+    def look(self, size, at_s):
+        """What a picture of this size shows at this second."""
+        return self.call("look", *size, round(at_s * 1e9))
+
+
+def unexplained_abbreviations(texts, legend):
+    """The words in `texts` that a newcomer cannot read, even with the legend."""
+    explained = {re.sub(r"\d+", "", name) for line in legend if re.search(" = |: transactions", line) for name in re.findall(r"\b[a-z]+\d+\b", line)}
+    found = []
+    for text in texts:
+        found += [word for word in re.findall(r"\b[A-Za-z]{1,2}\b", text) if word not in SHORT_WORDS and not NAMES.fullmatch(word)]
+        found += [word for word in re.findall(r"\b[a-z]{1,2}\d+\b", text) if re.sub(r"\d+", "", word) not in explained]
+        found += re.findall(r"\d+\.[a-z]\d+|\d+\.\d+(?![\d”]| ?m?s\b)|\+\d+$|\w+…", text)
+        found += [] if any(line.startswith("#7") for line in legend) else re.findall(r"#\d+", text)
+        found += [] if "x= write, x? read" in legend else re.findall(r"^\w[?=]$", text)
+    return found
+
+
+@pytest.mark.parametrize("text", ["Pm", "pr co", "c e", "told b5 commit +5", "x 0.452", "21.p0", "s0", "x = #4", "x?", "open tran…"])
+def test_abbreviation_check_rejects_cryptic_text(text):
+    assert unexplained_abbreviations([text], ["Prepare", "c0 = client-0"])
+
+
+@pytest.mark.parametrize("key", MOMENTS)
+def test_picture_names_the_fault_and_explains_its_marks(page, site, key):
+    probe = Probe(page, site, key)
+    key_s, expected = MOMENTS[key]
+    for size in SIZES:
+        moment = probe.look(size, key_s)
+        # The colour of a card that has room only for its name is explained by the legend.
+        cards = {node: text if " " in text else " ".join(moment["legend"]) for node, text in moment["cards"].items()}
+        assert {node: cards[node] for node, pattern in expected.items() if not re.search(pattern, cards[node])} == {}, size
+        for at_s in (key_s, *(key_s * share for share in (0.031, 0.47, 1.09))):
+            seen, where = probe.look(size, at_s), (size, at_s)
+            assert unexplained_abbreviations(seen["texts"], seen["legend"]) == [], where
+            assert seen["covered"] == [] and seen["colliding"] == [], where
+            assert seen["unexplained"] == [], (where, seen["legend"])
+            assert not seen["linksDown"] or any(line.startswith("link down") for line in seen["legend"]), where
+            if size == DESK:
+                assert set(seen["kinds"]) <= set(seen["legend"]), where
+            if key.startswith(("raft", "multi-paxos")):
+                assert seen["logRows"] == sum(name.startswith("server") for name in cards), where
+
+
+def test_legend_and_cards_show_nothing_from_after_the_cursor(page, site):
+    duel = Probe(page, site, "paxos-duel")
+    assert "Preempted" not in duel.look(DESK, 0.15)["legend"] and "Preempted" in duel.look(DESK, 1)["legend"]
+    assert "lost its disk" not in Probe(page, site, "paxos-lost-disk").look(DESK, 1.4)["cards"]["acceptor-1"]
+    assert not any("stale read" in text for text in Probe(page, site, "raft-stale-read").look(DESK, 2.21)["texts"])
+
+
+@pytest.mark.parametrize(("key", "any_stale"), [("store-eventual", True), ("raft-stale-read", True), ("store-cut-consistent", False)])
+def test_reads_marked_as_stale_are_those_that_the_checker_finds(page, site, key, any_stale):
+    playing = play.prepare(library.builtin()[key])
+    for _ in playing.segments():
+        pass
+    found = set(witnesses(of_rows(playing.told))["stale"])
+    assert set(Probe(page, site, key).call("staleReads")) == found and bool(found) == any_stale
+
+
+def test_value_given_by_a_user_is_not_shortened(page, site):
+    write = {"at_ns": 100_000_000, "kind": "write", "target": "client-0", "params": {"key": "x", "value": "3.14"}}
+    document = {"format": "distviz-scenario/1", "system": "replicated_store", "title": "One write", "duration_s": 1, "seed": 1,
+                "config": {"replicas": 3, "clients": 1, "keys": 1, "read_share": 1}, "actions": [write]}
+    assert "x = “3.14”" in Probe(page, site, document).look(DESK, 0.9)["cards"]["replica-0"]
