@@ -22,13 +22,13 @@ FOR_ALL = [
     "/systems/load_balancer/", "/systems/sharded_files/", "/hunts/", "/hunts/new/?scenario=raft-bug-to-find", "/experiments/",
     "/experiments/new/?scenario=one-slow-server", "/experiments/new/?scenario=calm&kind=sizing", "/judge/", "/recordings/",
     "/accounts/login/", "/accounts/forgotten/", "/follow/", "/nowhere/",
-    "/challenges/", "/challenges/zone-loss/", "/challenges/new/", "/assignments/new/"]
+    "/challenges/", "/challenges/zone-loss/", "/challenges/new/", "/assignments/new/", "/classes/"]
 FOR_STAFF = [
     "/admin/", "/admin/runs/scenario/", "/admin/runs/scenario/add/", "/admin/runs/scenario/home/", "/admin/runs/scenario/import/",
     "/admin/runs/run/", "/admin/runs/comparison/", "/admin/runs/hunt/", "/admin/runs/experiment/", "/admin/runs/recording/",
     "/admin/auth/user/", "/admin/auth/user/add/", "/admin/auth/user/1/change/", "/admin/auth/user/1/history/",
     "/admin/auth/user/1/password/", "/admin/auth/group/add/", "/admin/password_change/", "/admin/auth/user/import/",
-    "/accounts/", "/accounts/password/"]
+    "/admin/runs/course/", "/admin/runs/courseclass/", "/accounts/", "/accounts/password/"]
 STAGES = ["Round robin with one slow server", "Paxos: duelling proposers cause a livelock", "Multi-Paxos: leader failover",
           "Raft: leader in a minority partition", "2PC: the blocking problem",
           "CAP theorem: choosing availability (AP)", "HDFS: rack failure and re-replication"]

@@ -1,0 +1,87 @@
+"""In the running product, a teacher trims the course and assigns it, a learner joins, and a finished story leads on."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from simulator.runs.course.sequence import scenarios_of
+from simulator.scenarios.course import library
+from simulator.scenarios.library import builtin
+from tests.browser.test_accessibility import barriers, post
+
+pytestmark = pytest.mark.proof
+
+DESKTOP = {"width": 1440, "height": 900}
+"""An audit ends at a phone's size."""
+
+
+def selected(page, name: str) -> list[str]:
+    return page.locator(f"[name='{name}']:checked").evaluate_all("(boxes) => boxes.map((box) => box.value)")
+
+
+def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
+    page, (first, second, third, fourth, *rest) = staff, library.chapters().values()
+    keys, concepts = list(library.chapters()), list(third.concepts)
+    page.get_by_role("link", name="New course").click()
+    page.get_by_label("Title").fill("Short course")
+    up = page.get_by_role("button", name=f"Move up: {third.title.en}", exact=True).first
+    up.press("Enter")
+    page.keyboard.press("Enter")  # the focus has moved with the row
+    rows = page.locator(".course-row:has([name=chapter])")
+    rows.filter(has_text=first.title.en).locator(".course-grip").drag_to(rows.filter(has_text=fourth.title.en))
+    rows.get_by_label(second.title.en).first.uncheck()
+    page.locator("[data-summary]").first.click()
+    page.locator("details[open] [data-step='1']").first.click()
+    page.locator(f"details[open] [value='{concepts[-1]}']").uncheck()
+    found = list(barriers(page))
+    page.get_by_role("button", name="Save").click()
+    page.wait_for_url("**/change/")
+    assert selected(page, "chapter") == [keys[2], keys[3], keys[0], *keys[-len(rest):]]
+    assert selected(page, f"concepts-{keys[2]}") == [concepts[1], concepts[0], *concepts[2:-1]]
+
+    page.get_by_role("link", name="Assign to a class").click()
+    page.set_viewport_size(DESKTOP)
+    page.get_by_label("Title").fill("Spring")
+    page.get_by_label(f"Due date (optional): {third.title.en}").fill("2020-03-01")
+    found += barriers(page)
+    page.get_by_role("button", name="Create link").click()
+    page.wait_for_url(re.compile("/classes/[0-9a-f-]{36}/"))
+    link, teacher = page.url, page.context.cookies()
+
+    page.context.clear_cookies()
+    page.goto(link)
+    page.get_by_label("Your name").fill("王小明")
+    found += barriers(page)
+    page.get_by_role("button", name="Join the class").click()
+    page.wait_for_url("**/learn/")
+    post(page, "/api/course/answers/", concept=concepts[0], choice=library.page(concepts[0]).question.answer)
+
+    page.context.clear_cookies()
+    page.context.add_cookies(teacher)
+    page.goto(link)
+    cell = page.get_by_role("row", name="王小明").get_by_role("cell").last
+    expect(cell).to_have_text(re.compile(rf"1/{len(concepts) - 1}.*overdue.*1 right"))
+    assert [*found, *barriers(page)] == []
+
+
+def test_a_finished_story_is_recorded_and_leads_to_the_concepts_next_scenario(page):
+    concept = next(key for key in library.chapters()["cap"].concepts if len(scenarios_of(key)) > 1)
+    first, second = scenarios_of(concept)[:2]
+    page.emulate_media(reduced_motion="reduce")
+    page.goto("/runs/")
+    page.goto(f"/runs/{post(page, '/api/runs/', scenario=first)['id']}/?concept={concept}")
+    panel = page.get_by_role("region", name="What is happening")
+    expect(panel.get_by_role("link", name="Back to")).to_have_attribute("href", f"/learn/{concept}/")
+    offer = panel.get_by_role("button", name=f"Next scenario {builtin()[second].title.en}")
+    expect(offer).to_have_count(0)
+    assert page.request.get("/api/course/progress/").json()["scenarios"] == []
+    with page.expect_response("**/api/course/scenarios/"):
+        panel.locator(".story-title").last.click()
+    assert page.request.get("/api/course/progress/").json()["scenarios"] == [first]
+    page.wait_for_url(re.compile(rf"t=.*concept={concept}"))
+    assert list(barriers(page, {"include": [[".story"]]})) == []
+    page.set_viewport_size(DESKTOP)
+    offer.click()
+    expect(page).to_have_title(f"{builtin()[second].title.en} · distviz")
+    expect(panel.get_by_role("link", name="Back to")).to_be_visible()
