@@ -55,7 +55,7 @@ function mapStatus({ split, crash, output }, { ended, running }, { nodes, late, 
   if (output && !alive.length && (holders.length || finished)) {
     const holder = holders.some(({ id }) => id === worker) ? worker : holders[0]?.id ?? worker;
     const unreachable = failures.some((failure) => failure.split === split && failure.source === holder);
-    if (unreachable) return status("bad", holder, t("output unreachable on {worker}", { worker: holder }), t("unreachable"));
+    if (unreachable) return status("bad", holder, t("unreachable on {worker}", { worker: holder }), t("unreachable"));
     return { ...status("done", holder, t("done on {worker}", { worker: holder }), t("done")), hasOutput: true };
   }
   if (failed.length && !done) return status("bad", worker, ...crashTexts(failed.length, crash));
@@ -69,7 +69,7 @@ function mapStatus({ split, crash, output }, { ended, running }, { nodes, late, 
 function crashTexts(count, crash) {
   const values = { count: number(count), record: crash && number(crash.record) };
   const short = tn("{count} attempt failed", "{count} attempts failed", count, values);
-  return [...(crash ? [tn("{count} attempt crashed on record {record}", "{count} attempts crashed on record {record}", count, values)] : []), short, t("failed")];
+  return [...(crash ? [t("crashed {count}× on record {record}", values)] : []), short, t("failed")];
 }
 
 function reduceStatus({ part, attempt, usable, worker, input, output }, mean, { late, lost, splits, failures }) {
@@ -81,7 +81,7 @@ function reduceStatus({ part, attempt, usable, worker, input, output }, mean, { 
   const failure = failures.find((candidate) => candidate.part === part);
   if (failure) {
     const values = { task: `m${failure.split}`, worker: failure.source };
-    return status("bad", worker, t("cannot fetch {task} from {worker}", values), t("cannot fetch {task}", values), t("blocked"));
+    return status("bad", worker, t("cannot fetch {task} from {worker}", values), t("cannot fetch from {worker}", values), t("cannot fetch {task}", values), t("blocked"));
   }
   if (late.has(attempt.attempt)) {
     const hot = input?.records > SKEW * mean && 2 * input.groups[0].records > input.records;

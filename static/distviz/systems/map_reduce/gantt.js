@@ -103,7 +103,7 @@ function outline(context, { x, y, width, height }, colour, dash) {
 function label(context, { x, y, width, height }, attempt, colour, theme) {
   if (height < 10 || width < 16) return;
   const { task, nth } = parseAttempt(attempt);
-  context.font = `600 ${Math.min(11, height)}px ${theme.font}`;
+  context.font = `600 11px ${theme.font}`;
   context.textBaseline = "middle";
   context.textAlign = "left";
   context.fillStyle = colour;

@@ -108,7 +108,7 @@ export function liveSign(context, x, y, size, live, theme) {
   context.lineCap = "round";
   context.beginPath();
   if (live === "stale") {
-    context.font = `700 ${Math.max(8, size * 2.5)}px ${theme.font}`;
+    context.font = `700 ${Math.max(11, size * 2.5)}px ${theme.font}`;
     context.textAlign = "center";
     context.textBaseline = "middle";
     context.fillText("?", x, y + 0.5);

@@ -1,0 +1,42 @@
+// The texts that a system's picture draws at a given size and time, with their boxes, for tests.
+
+import { readTheme } from "/static/distviz/lib/canvas.js";
+import { TraceStore } from "/static/distviz/trace/store.js";
+
+let [store, Picture] = [];
+
+/** `payloads`: the segments of `run` in base64. `without`: a table to remove, as in a run stored by an earlier version. */
+export async function load(run, system, payloads, without) {
+  ({ Picture } = await import(`/static/distviz/systems/${system.key}/${system.key}.js`));
+  store = Object.assign(new TraceStore(run), { system });
+  for (const [number, payload] of payloads.entries()) await store.put(number, Uint8Array.from(atob(payload), (byte) => byte.charCodeAt(0)));
+  for (const { tables } of store.segments()) delete tables[without];
+}
+
+const meet = (a, b) => a.x + 1 < b.x + b.width && b.x + 1 < a.x + a.width && a.y + 1 < b.y + b.height && b.y + 1 < a.y + a.height;
+
+/** {texts, problems: overlapping, clipped or small texts, messages on texts and legend entries without room}. */
+export function look(width, height, t_ns) {
+  const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));
+  picture.setTheme(readTheme());
+  picture.resize(width, height);
+  const boxes = [];
+  for (const context of picture.contexts) {
+    context.fillText = (text, x, y) => {
+      const at = context.getTransform().transformPoint({ x, y });
+      const { actualBoundingBoxLeft: left, actualBoundingBoxRight: right, actualBoundingBoxAscent: up, actualBoundingBoxDescent: down } = context.measureText(text);
+      if (text.trim()) boxes.push({ text, x: at.x - left, y: at.y - up, width: left + right, height: up + down, size: parseFloat(/([\d.]+)px/.exec(context.font)[1]) });
+    };
+  }
+  const shown = picture.draw({ store, t_ns, linger_ns: store.duration_ns / 200, dots_at_most: 500 });
+  const { x, y, visible, buffer } = picture.couriers;
+  const dots = Array.from({ length: buffer.count }, (_, at) => visible[at] && { x: x[at] - 2.5, y: y[at] - 2.5, width: 5, height: 5 }).filter(Boolean);
+  const texts = boxes.map(({ text }) => text);
+  const problems = boxes.flatMap((box, nth) => [
+    ...boxes.slice(0, nth).filter((other) => meet(box, other)).map((other) => `“${box.text}” covers “${other.text}”`),
+    (box.x < 0 || box.x + box.width > width || box.y < 0 || box.y + box.height > height) && `“${box.text}” is clipped`,
+    box.size < 11 && `“${box.text}” is too small`, dots.some((dot) => meet(dot, box)) && `a message covers “${box.text}”`,
+  ]);
+  const unexplained = picture.legend(shown).filter((entry) => entry && !texts.includes(entry.words)).map(({ words }) => `no room for “${words}”`);
+  return { texts, problems: [...problems.filter(Boolean), ...unexplained] };
+}

@@ -1,0 +1,93 @@
+"""The pictures of MapReduce and of the file system name what goes wrong, show real data and keep their text readable."""
+
+import base64
+from collections import Counter
+
+import pytest
+from playwright.sync_api import expect
+
+from simulator.scenarios.library import builtin
+from simulator.systems.map_reduce.texts import GETTYSBURG
+from tests.front.fake_cluster import FakeCluster
+
+pytestmark = pytest.mark.proof
+PROBE = "async ([name, ...given]) => (await import('/tests/front/picture_texts.js'))[name](...given)"
+DESK, LESSON, EMBED, PHONE = SIZES = (1406, 500), (660, 330), (782, 308), (372, 490)
+COUNTS = Counter(GETTYSBURG.lower().translate(str.maketrans(",.-", "   ")).split())
+MOMENTS = {
+    "mapreduce-slow-disk": (33, "straggler on worker-3", "slow disk"),
+    "mapreduce-skewed-key": (35, "straggler: hot key “1”"),
+    "mapreduce-lost-output": (20, "output lost with worker-2", "lost with worker-2", "crashed"),
+    "mapreduce-crashing-record": (20, "crashed 4× on record 13", "job failed"),
+    "mapreduce-mean-combiner": (13, "wrong result", ": sum 2, count 1"),
+    "mapreduce-two-attempts": (27, "written twice"),
+    "mapreduce-out-of-reach": (17, "cannot fetch from worker-2", "unreachable on worker-2"),
+    "hdfs-lost-rack": (300, "the whole rack is down", "no heartbeat from 4 nodes", "fewer than 3 replicas on running nodes"),
+    "hdfs-missing-fence": (22, "both active"),
+    "hdfs-safe-mode": (45, "safe mode: rejects writes"),
+    "record-append": (25, "primary, lease: 51 s", "crashed, not yet detected"),
+    "resize-modulo": (22, "moved here", "waiting to move here"),
+}
+
+
+@pytest.fixture
+def picture(page, site):
+    """Loads a run, and returns a function from a size and a time to what its picture shows."""
+    def load(scenario, config=None, without=""):
+        fake = FakeCluster(scenario, (("", config or {}),))
+        run = fake.first[0]
+        page.goto(f"{site}/tests/front/charts/blank.html")
+        page.add_style_tag(url="/static/distviz/style/tokens.css")
+        page.evaluate(PROBE, ["load", run, fake.system, [base64.b64encode(data).decode() for data in fake.payloads[run["id"]]], without])
+        return lambda size, at_s: page.evaluate(PROBE, ["look", *size, at_s * 1e9])
+
+    return load
+
+
+@pytest.mark.parametrize("scenario", MOMENTS)
+def test_fault_is_named_and_text_is_readable_at_every_size(picture, scenario):
+    look, (at_s, *named) = picture(scenario), MOMENTS[scenario]
+    assert set(named) <= set(look(DESK, at_s)["texts"])
+    assert not set(named) & set(look(DESK, 0.5)["texts"]), "nothing has happened yet"
+    for size in SIZES:
+        for share in (0, 0.3, 0.7, 1):
+            assert look(size, share * at_s)["problems"] == [], (size, share * at_s)
+
+
+@pytest.mark.parametrize("size", SIZES)
+def test_word_count_shows_words_and_the_gantt_chart(picture, size):
+    look = picture("mapreduce-word-count")
+    texts = look(size, 30)["texts"]
+    assert {f"worker-{number}" for number in range(6)} | {"0 s", "four"} <= set(texts)
+    files = "".join(texts[texts.index("file 0"):])
+    assert all(f"{word}: {COUNTS[word]}" in files for word in ("that", "here", "and", "we"))
+    assert f": {COUNTS['that']}" not in look(size, 15)["texts"], "the output is not known yet"
+
+
+@pytest.mark.parametrize(("job", "shown"), [("inverted_index", "lines 3"), ("sort", "We are met"), ("grep", ": line 3"), ("mean", ": 4.2")])
+def test_other_jobs_show_their_records(picture, job, shown):
+    look = picture("mapreduce-word-count", {"job": job})
+    assert shown in "\n".join(look(DESK, 44)["texts"])
+    assert [problem for size in SIZES for at_s in (7.3, 44) for problem in look(size, at_s)["problems"]] == []
+
+
+def test_run_without_samples_shows_the_gantt_chart(picture):
+    found = picture("mapreduce-slow-disk", without="display")(DESK, 33)
+    assert {"m11", "r3", "worker-3"} <= set(found["texts"]) and "Shuffle" not in found["texts"] and not found["problems"]
+
+
+def test_results_list_the_counts_of_the_input(page, site):
+    FakeCluster("mapreduce-word-count").open(page, site, t_ns=1)
+    page.get_by_role("tab", name="Results").click()
+    output = page.get_by_role("region", name="Job output: Word count")
+    expect(output).to_contain_text("The output matches a sequential run.")
+    output.get_by_role("button", name=f"Show all {len(COUNTS)}").click()
+    expect(output.locator("tbody tr")).to_have_count(len(COUNTS))
+    assert {row.split()[0]: int(row.split()[1]) for row in output.locator("tbody tr").all_inner_texts()} == COUNTS
+
+
+def test_results_show_a_users_text_as_text(page, site):
+    config = {"job": "sort", "input": {"name": "own", "text": "<b>z</b>\n<img src=x>"}}
+    FakeCluster(builtin()["mapreduce-word-count"].document(), (("", config),)).open(page, site, t_ns=1)
+    page.get_by_role("tab", name="Results").click()
+    expect(page.locator(".job-output tbody th")).to_have_text(["<b>z</b>", "<img src=x>"])
