@@ -1,7 +1,10 @@
 """What the runs show for the chapter "What a distributed system is"."""
 
+from collections import Counter
+
 from simulator.engine.clock import MS
-from tests.course.traffic import mean_latency_ms, metric, near, node, operations, total
+from simulator.scenarios.play import prepare
+from tests.course.traffic import component, mean_latency_ms, metric, near, node, operations, requests, total
 
 
 def distributed_system(run):
@@ -39,3 +42,46 @@ def middleware(run):
     assert near(before, 15) and node(run, "mailer-0", 24)["state"] == "down" and node(run, "mails-0", 25)["pending"] > 500
     failed = total(run, "failed")
     return {"fail": failed > 0, "same": failed == 0 and near(after, before), "slow": after > 1.1 * before}
+
+
+def parallel_computing(run):
+    assert near(node(run, "cache-0", 8.4)["misses"] - node(run, "cache-0", 8)["misses"], 80) and node(run, "articles-0", 9)["busy"] == 8
+    took_s = next(step / 5 for step in range(1, 14) if node(run, "articles-0", 8 + step / 5)["busy"] == 0)
+    return {"once": took_s < 0.5, "divided": near(took_s, 2, 0.25), "serial": took_s > 8}
+
+
+def microservices(run):
+    rows = operations(run)
+    assert node(run, "payment-0", 11)["state"] == "down" and sum(row["f"] == "frontend.checkout" for row in rows) > 20
+    assert metric(run.summary_at(run.until_ns), "retries") > metric(run.summary_at(run.pause_ns), "retries")
+    failing = {row["f"] for row in rows if row["outcome"] != "ok"}
+    return {"all": len(failing) == 3, "half": failing == {"frontend.checkout"}, "none": not failing}
+
+
+def critical_path(run):
+    before, after = mean_latency_ms(operations(run, 2, 10)), mean_latency_ms(operations(run))
+    assert near(before, 50) and near(after, 100) and component(run, "geo", 19)["longest_queue"] > component(run, "geo", 10)["longest_queue"]
+    return {"same": near(after, before), "adds": 10 < after - before < 100, "six": after > 4 * before}
+
+
+def fan_out(run):
+    calls = requests(run)
+    is_slow = calls.depart_ns - calls.start_ns > 460 * MS
+    share = len(set(calls.k[is_slow])) / len(set(calls.k))
+    assert near(is_slow.mean(), 0.01, 0.25) and near(share, 1 - 0.99**100, 0.15)
+    return {"one": share < 0.03, "ten": near(share, 0.1, 0.5), "most": share > 0.5}
+
+
+def message_queue(run):
+    before, after = (node(run, "mails-0", t_s)["pending"] for t_s in (35, 52))
+    assert near(before, 1000) and near(after, 500) and near((before - after) / 17, 27)
+    return {"gone": after < 20, "half": near(after / before, 0.5, 0.2), "more": after > before}
+
+
+def publish_subscribe(run):
+    senders = Counter(
+        source.split("-")[0] for block in prepare(run.document).messages()
+        for kind, source, sent_ns in zip(block["kind"], block["src"], block["sent_ns"], strict=True)
+        if kind == "Publish" and run.pause_ns < sent_ns <= run.until_ns)
+    assert (senders["region"], senders["site"]) == (4, 200)
+    return {"one": senders["cloud"] == 1, "sites": senders["cloud"] == 4, "devices": senders["cloud"] == 200}

@@ -3,7 +3,23 @@
 import numpy as np
 
 from simulator.engine.clock import MS, S
-from tests.course.traffic import Requests, mean_latency_ms, near, node, operations, queues, requests, samples, total
+from simulator.scenarios.document import with_config
+from simulator.scenarios.library import builtin
+from simulator.scenarios.play import simulate
+from tests.course.traffic import (
+    Requests,
+    component,
+    mean_latency_ms,
+    metric,
+    near,
+    node,
+    operations,
+    queues,
+    requests,
+    samples,
+    total,
+    utilisation,
+)
 
 
 def crash_failure(run):
@@ -47,3 +63,112 @@ def fault_tolerance(run):
     assert len(slow) == 2 and near(mean_latency_ms(slow), 260)
     served = all(row["outcome"] == "ok" and row["completed_ns"] < 6 * S for row in rows)
     return {"delayed": served and slow, "same": served and not slow, "stop": all(row["completed_ns"] > 8 * S for row in rows)}
+
+
+def process_pause(run):
+    there = requests(run, 20, 24).to("server-6")
+    assert len(there) == queues(run, 24)[6] == 26 and 3700 < there.latency_ms(100) < 4000
+    return {"fail": len(there.failed) > 0, "moved": len(there) == 0, "late": len(there.ok) == len(there) and there.done_ns.min() > 24 * S}
+
+
+def failure_detector(run):
+    def leaders(t_ns):
+        return {number for number in range(5) if run.state(f"server-{number}", t_ns)["standing"] == "leader"}
+
+    assert leaders(run.pause_ns) == {0} and 2 in leaders(2300 * MS)
+    found = leaders(run.until_ns)
+    return {"wait": found == {0}, "replace": found == {0, 2}, "handover": 0 not in found}
+
+
+def availability(run):
+    config, measured = run.document.config, metric(run.summary, "majority_up")
+    up = config["mtbf_s"] / (config["mtbf_s"] + config["mttr_s"])
+    assert (round(up, 2), round(up**3 + 3 * up**2 * (1 - up), 3), round(measured, 3)) == (0.95, 0.992, 0.994)
+    return {"lower": measured < 0.9, "same": near(measured, 0.95, 0.02), "higher": measured > 0.98}
+
+
+def availability_zone(run):
+    before, after = utilisation(run, "shop", 2, 10), utilisation(run, "shop", 15, 24) * 3 / 2
+    assert near(before, 0.57, 0.03)
+    assert near(mean_latency_ms(operations(run, 2, 9.5)), 33) and near(mean_latency_ms(operations(run, 15)), 58)
+    return {"same": near(after, before), "higher": 0.8 < after < 0.9, "over": after > 0.98}
+
+
+def disaster_recovery(run):
+    assert not node(run, "database-1", 11.5).get("leads") and node(run, "database-1", 12.5)["leads"]
+    assert node(run, "database-0", 24.5)["state"] == "down"
+    is_down = total(run, "ok", 10.2, 11.8) == 0
+    return {"never": not is_down, "failover": is_down and total(run, "failed", 12.5) == 0, "zone": total(run, "ok", 11, 25) == 0}
+
+
+def crash_recovery(run):
+    assert node(run, "acceptor-1", 1.2)["state"] == "down" and run.state("learner-1", run.pause_ns)["learned"] is None
+    assert run.state("acceptor-2", 2 * S)["accepted"] is None and metric(simulate(builtin()["paxos-lost-disk"]), "values") == 2
+    learned = run.state("learner-1", run.until_ns)["learned"]
+    return {"b": learned == "B", "a": learned == "A", "neither": learned is None}
+
+
+def checkpoint(run):
+    """The field `round` counts completed rounds."""
+    before, after = run.state("server-0", 2940 * MS), run.state("server-0", 4510 * MS)
+    assert (before["round"], len(before["answered"]), len(after["picked"])) == (2, 7, 20)
+    kept = len(after["answered"])
+    return {"start": after["round"] == 0, "round": after["round"] == 2 and kept == 0, "middle": after["round"] == 2 and kept == 7}
+
+
+def idempotency(run):
+    parts = [part | {"remembers": False} if part["name"] == "payment" else part for part in run.document.config["parts"]]
+    [without_keys] = simulate(with_config(run.document, {"parts": parts}))["breaches"]
+    assert without_keys["property"] == "once" and 14 * S < without_keys["at_ns"] < 14.2 * S
+    twice = bool(run.summary["breaches"])
+    repeated = component(run, "payment", 17)["answered"] > component(run, "orders", 17)["answered"] + 2
+    return {"twice": twice, "once": repeated and not twice, "single": not repeated}
+
+
+def fault_injection(run):
+    without_faults = simulate(with_config(run.document, {"nemesis": {"rate_per_s": 0}}))
+    assert not without_faults["breaches"] and near(without_faults["operations"]["ok"], 200)
+    faults = [(row["kind"], row["target"]) for segment in run.segments for row in segment.tables["actions"] if row["at_ns"] < run.pause_ns]
+    assert [kind for kind, _target in faults] == ["cut", "mend", "crash", "restart", "crash"] and faults[-1][1] == "participant-0"
+    assert not run.summary_at(run.pause_ns)["breaches"] and run.document.config["faulty"] == "forgets_too_early"
+    violations = run.summary_at(run.until_ns)["breaches"]
+    return {"delay": not violations, "wrong": any(row["values"].get("aborts") == "participant-0" for row in violations)}
+
+
+def safety(run):
+    assert 6000 < metric(run.summary, "chosen_ms") < 7000
+    chosen = metric(run.summary_at(run.until_ns), "values")
+    return {"safety": chosen > 1, "liveness": chosen == 0, "neither": chosen == 1}
+
+
+def service_level_objective(round_robin, two_choices):
+    shares = []
+    for sent in (requests(round_robin), requests(two_choices)):
+        latency_ns = sent.ok.done_ns - sent.ok.sent_ns
+        assert len(sent.failed) < len(sent) / 100 and latency_ns.mean() < S
+        shares.append(sum(latency_ns <= 1.5 * S) / len(sent))
+    assert near(shares[0], 0.87, 0.01) and near(shares[1], 0.99, 0.005)
+    met = [share >= 0.98 for share in shares]
+    return {"both": all(met), "two": met == [False, True], "neither": not any(met)}
+
+
+def error_budget(run):
+    assert near(run.summary["sent"], 9000) and total(run, "failed") == run.summary["failed"] == 23
+    spent = total(run, "failed") / (run.summary["sent"] / 1000)
+    assert near(spent, 2.5)
+    return {"little": spent < 0.2, "half": near(spent, 0.5, 0.5), "over": spent > 1}
+
+
+def rolling_update(run):
+    assert total(run, "failed", 0, 30) == 33 and len(requests(run, 30.1, 33.5).to("server-4")) == 0
+    failed = total(run, "failed", 30, 60)
+    return {"same": failed > 20, "fewer": 0 < failed <= 20, "none": failed == 0}
+
+
+def canary_release(run):
+    paused, ended = run.summary_at(run.pause_ns), run.summary_at(run.until_ns)
+    assert (metric(paused, "ever_broken"), metric(paused, "installing"), metric(ended, "updated")) == (0, 10, 0)
+    assert metric(simulate(with_config(run.document, {"updates": {"first_share": 1}})), "ever_broken") == 115
+    broken = metric(ended, "ever_broken")
+    assert broken == metric(run.summary, "ever_broken") == 5
+    return {"none": broken == 0, "few": 0 < broken <= 10, "most": broken > 100}

@@ -1,8 +1,10 @@
 """What the runs show for the chapter "Load balancing"."""
 
+from collections import Counter
+
 import numpy as np
 
-from tests.course.traffic import Requests, near, node, queues, requests, total
+from tests.course.traffic import near, node, queues, requests, total
 
 
 def load_balancing(run):
@@ -41,3 +43,100 @@ def hardware_and_software_load_balancers(software, hardware):
     proxy, appliance = (node(run, "balancer-0", 10) for run in (software, hardware))
     return {"servers": sum(queues(software, 10)) > 50, "both": proxy["inside"] > 50 and appliance["inside"] > 50,
             "differ": proxy["inside"] > 50 and appliance["inside"] == 0 < appliance["dropped"]}
+
+
+def least_connections(run):
+    sent = requests(run)
+    there = sent.to("server-4")
+    assert (len(sent), len(there), len(there.failed)) == (714, 365, 365)
+    share = len(there) / len(sent)
+    return {"none": share < 0.05, "eighth": near(share, 1 / 8, 0.3), "half": near(share, 0.5)}
+
+
+def latency_aware_load_balancing(counting, timing):
+    least, ewma = (len(requests(run).to("server-9")) for run in (counting, timing))
+    assert (least, ewma) == (106, 57) and near(requests(counting).latency_ms(99), 650) and near(requests(timing).latency_ms(99), 540)
+    return {"least": least < 0.9 * ewma, "same": near(least, ewma), "ewma": ewma < 0.9 * least}
+
+
+def sticky_sessions(run):
+    sent = requests(run)
+    pairs = set(zip(sent.source, sent.server, strict=True))
+    assert set(Counter(server for _client, server in pairs).values()) == {2}
+    assert near(max(Counter(sent.source).values()) / len(sent), 1 / 6) and near(max(Counter(sent.server).values()) / 14, 120)
+    longest = [max(queues(run, t_s)) for t_s in (1, 8, 15)]
+    return {"short": max(longest) < 30, "grows": longest == sorted(longest) and longest[-1] > 200, "moves": len(pairs) > 20}
+
+
+def maglev(run):
+    before, after = (dict(zip(sent.source, sent.server, strict=True)) for sent in (requests(run, 10, 25), requests(run, 27.5, 40)))
+    moved = {client for client in before if after[client] != before[client]}
+    own = {client for client in before if before[client] == "server-3"}
+    assert (len(before), len(own), len(moved)) == (200, 13, 13)
+    return {"own": moved == own, "half": near(len(moved), 100, 0.5), "all": len(moved) > 150}
+
+
+def layer_4_and_layer_7_load_balancing(layer_4, layer_7):
+    assert max(queues(layer_4, 15)) > 200
+    four, seven = (max(max(queues(run, t_s)) for t_s in range(1, 16)) < 10 for run in (layer_4, layer_7))
+    return {"four": four and not seven, "seven": seven and not four, "both": four and seven}
+
+
+def connection_pool(run):
+    assert max(server["max_queue"] for server in run.summary["servers"]) <= 1
+    at_servers, at_proxy = sum(queues(run, 15)), node(run, "balancer-0", 15)["pending"]
+    return {"servers": at_servers > 200, "proxy": at_proxy > 200, "nowhere": at_servers + at_proxy < 50}
+
+
+def hedged_request(plain, hedging):
+    before, attempts = requests(plain), requests(hedging)
+    assert near(before.latency_ms(50), 11) and near(before.latency_ms(99), 200)
+    p99, load = hedging.summary_at(hedging.until_ns)["latency_ms"]["p99"], len(attempts) / len(before)
+    assert near(p99, 90) and sum(attempts.attempt == 0) == len(before)
+    helps = p99 < 0.6 * before.latency_ms(99)
+    return {"double": helps and load > 1.5, "cheap": helps and near(load - 1, 0.1, 0.3), "useless": not helps}
+
+
+def head_of_line_blocking(fifo, sharing):
+    in_order, shared = requests(fifo), requests(sharing)
+    assert near(in_order.latency_ms(99), 3200) and near(shared.latency_ms(99), 250)
+    assert near(shared.latency_ms(100) / in_order.latency_ms(100), 2)
+    ratio = shared.latency_ms(99) / in_order.latency_ms(99)
+    return {"fifo": ratio > 1.1, "sharing": ratio < 0.9, "same": near(ratio, 1)}
+
+
+def health_check(run):
+    there = requests(run).to("server-3")
+    after_s = (there.sent_ns.max() - run.pause_ns) / 1e9
+    assert near(after_s, 7) and near(len(there.failed), 160)
+    return {"next": after_s <= 2, "three": 5 <= after_s <= 8, "never": after_s > 12}
+
+
+def outlier_ejection(run):
+    failed = requests(run).failed
+    assert total(run, "failed", 0, 30) == 5 and node(run, "server-4", 60)["state"] == "down"
+    assert len(failed) == len(failed.during(50, 51)) == 5
+    return {"none": len(failed) == 0, "few": 0 < len(failed) < 10, "many": len(failed.during(55, 60)) > 0}
+
+
+def panic_threshold(run):
+    assert sum(node(run, f"server-{number}", 30)["known_down"] for number in range(10)) == 6 and total(run, "failed") == 0
+    used = len(set(requests(run, 26).ok.server))
+    return {"healthy": used == 4, "all": used == 10, "rejected": used == 0}
+
+
+def slow_start(run):
+    def share(start, end):
+        sent = requests(run, start, end)
+        return len(sent.to("server-3")) / (len(sent) / 20)
+
+    assert share(40, 41.9) == 0 and share(42, 45) < share(45, 52) and near(share(52, 58), 1)
+    return {"more": share(42, 52) > 1, "half": near(share(42, 52), 0.5, 0.2), "none": share(42, 52) == 0}
+
+
+def coordinated_omission(closed_loop, open_loop):
+    assert all(near(len(requests(run, 10, 20)) / 10, 160) for run in (closed_loop, open_loop))
+    waiting, independent = requests(closed_loop), requests(open_loop)
+    assert near(waiting.latency_ms(50), 430) and near(independent.latency_ms(50), 1700) and near(len(independent) - len(waiting), 400)
+    ratios = [independent.latency_ms(percentile) / waiting.latency_ms(percentile) for percentile in (50, 99)]
+    return {"closed": max(ratios) < 0.9, "open": min(ratios) > 1.1, "same": near(ratios[0], 1)}

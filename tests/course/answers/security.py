@@ -1,7 +1,9 @@
 """What the runs show for the chapter "Security"."""
 
+from statistics import mean
+
 from simulator.engine.clock import S
-from tests.course.traffic import metric, near, node, total, utilisation
+from tests.course.traffic import component, metric, near, node, total, utilisation
 
 
 def _customers_served(run, start):
@@ -37,3 +39,43 @@ def byzantine_fault(run):
     forged, reads = metric(summary, "lying"), summary["operations"]["ok"]
     assert (forged, reads) == (139, 559) and summary["breaches"][0]["node"] == "catalogue-3"
     return {"right": forged == 0, "errors": summary["operations"]["fail"] > 0, "forged": near(forged / reads, 0.25)}
+
+
+def security(run):
+    summary = run.summary_at(run.until_ns)
+    falsified, denied = metric(summary, "forged") > 0 and metric(summary, "changed") > 0, total(run, "failed") > 0
+    return {"availability": denied and not falsified, "integrity": falsified and not denied, "both": denied and falsified}
+
+
+def syn_flood(run):
+    assert node(run, "front_door-0", 22)["taken"] < 256 == node(run, "front_door-0", 24)["taken"]
+    assert utilisation(run, "site", 25, 30) < 0.01
+    early_failures, late = total(run, "honest_failed", 10, 20), _customers_served(run, 25)
+    return {"nothing": late == 1, "half": early_failures > 0, "later": early_failures == 0 and late == 0}
+
+
+def slowloris(run):
+    taken = [node(run, "gateway-0", t_s)["taken"] for t_s in range(15, 36)]
+    assert total(run, "honest_failed", 10, 60) == 0
+    return {"same": max(taken[:13]) == 60, "later": max(taken[13:]) == 60, "never": max(taken) < 60 and near(mean(taken), 20, 0.2)}
+
+
+def credential_stuffing(run):
+    outcomes = run.summary_at(run.until_ns)["outcomes"]
+    assert near(_customers_served(run, 11), 0.1, 0.3) and near(component(run, "login", 18)["failed"], outcomes["rejected"], 0.01)
+    blocked = outcomes.get("limited", 0) / 8000
+    return {"most": blocked > 0.8, "half": near(blocked, 0.5, 0.5), "none": blocked < 0.01}
+
+
+def rate_limiting(run):
+    served, customers = _customers_served(run, 11), total(run, "honest_ok", 11)
+    bots = total(run, "ok", 11) - customers
+    assert near(bots / 7, 40)
+    return {"only": served == 1 and bots == 0, "both": served == 1 and near(bots, customers, 0.2), "few": served < 0.5}
+
+
+def replay_attack(run):
+    summary = run.summary_at(run.until_ns)
+    replayed, falsified = metric(summary, "twice"), metric(summary, "forged") + metric(summary, "changed")
+    assert (replayed, metric(summary, "refused")) == (10, 20)
+    return {"none": replayed + falsified == 0, "resent": replayed > 0 and falsified == 0, "all": replayed > 0 and falsified > 0}
