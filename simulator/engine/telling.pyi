@@ -6,6 +6,7 @@ from typing import Any, Literal, NotRequired, TypedDict
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
+from simulator.engine.display_log import DisplayLog
 from simulator.engine.properties import Property
 from simulator.engine.trace import Trace
 
@@ -44,6 +45,7 @@ class Telling:
     values: list[object]
     hashed: int
     settled_at: int
+    display: DisplayLog
     revision: int
     def __init__(
         self, trace: Trace | None, properties: tuple[Property, ...], cache: dict[object, object], timed: tuple[str, ...] = ()

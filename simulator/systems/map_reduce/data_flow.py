@@ -67,9 +67,9 @@ class KeySample:
                  "records": len(self.values[key])} for key in self.top]
 
 
-def begin_job(cluster: Cluster, job: int) -> None:
+def begin_job(cluster: Cluster[Config], job: int) -> None:
     """Replace the samples of the previous job with the input."""
-    config: Config = cluster.options
+    config = cluster.options
     if cluster.telling.trace is None or config.input.name == "sizes" or config.splits > MAX_SPLITS or config.reducers > MAX_REDUCERS:
         return
     if cluster.ghost.get("sampled_job") == job:
@@ -132,7 +132,7 @@ def record_fetched(worker: Worker, attempt: TaskAttempt) -> None:
         "splits": splits, "records": sum(map(len, shuffle.partitions.values())), "keys": len(sample.values), "groups": sample.groups()})
 
 
-def record_output(cluster: Cluster, part: int, pairs: tuple[Pair, ...]) -> None:
+def record_output(cluster: Cluster[Config], part: int, pairs: tuple[Pair, ...]) -> None:
     """Sample an output file."""
     if "sampled_job" in cluster.ghost:
         _put(cluster, f"output/{part}", describe(plan(cluster), {part: pairs}, SAMPLED_KEYS))
@@ -150,5 +150,5 @@ def _is_sampled(worker: Worker) -> bool:
     return worker.cluster.ghost.get("sampled_job") == worker.job
 
 
-def _put(cluster: Cluster, key: str, value: Value | None) -> None:
+def _put(cluster: Cluster[Config], key: str, value: Value | None) -> None:
     cluster.telling.display.put(cluster.now_ns, key, value)

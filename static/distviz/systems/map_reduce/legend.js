@@ -5,7 +5,7 @@ import { cross, hatch } from "../../marks/badge.js";
 import { markEntry, swatch } from "../../marks/legend_entries.js";
 import { TEXT_FROM } from "./flow_layout.js";
 import { reducerColour } from "./labels.js";
-import { parseAttempt } from "./tasks.js";
+import { estimatedEnd, parseAttempt } from "./tasks.js";
 
 const entry = (words, draw) => ({ key: words, words, draw });
 
@@ -25,13 +25,13 @@ function curve(context, x, y, theme) {
 }
 
 /** The marks of the data flow; see flow_state.js. */
-export function flowEntries({ maps, reducers, failures }, layout) {
+export function flowEntries({ maps, reducers, transfers, failures }, layout) {
   const fetched = reducers.some(({ input }) => input?.records);
   return [
     failures.length > 0 && { ...markEntry("cut"), key: "unfetched", words: t("failed fetch") },
     maps.some(({ hasOutput }) => hasOutput) && entry(t("key: value (+n more keys)"), swatch((theme) => `${reducerColour(theme, 0)}44`)),
     [...layout.maps, ...layout.reducers].some(({ height }) => height < TEXT_FROM) && entry(t("thin bar: one task")),
-    fetched && entry(t("fetched partition"), curve),
+    (fetched || transfers.length > 0) && entry(t("shuffled partition"), curve),
     fetched && entry(t("records received"), reducerColours(1, 4)),
   ];
 }
@@ -49,7 +49,7 @@ export function ganttEntries({ ended, running, late }, ills) {
     (some("killed") || some("lost") || running.some(({ state }) => state !== "up")) && entry(t("killed or lost"), swatch((theme) => `${theme.stopped}66`)),
     running.some(({ phase }) => phase === "copy" || phase === "read")
       && entry(t("fetching input"), (context, x, y, theme) => hatch(context, { x: x - 6, y: y - 5, width: 12, height: 10 }, theme.ink2, 4)),
-    running.some(({ state, until_ns }) => state === "up" && until_ns > 0) && entry(t("estimated time left"), swatch(null, (theme) => theme.ink3, [3, 2])),
+    running.some(estimatedEnd) && entry(t("estimated time left"), swatch(null, (theme) => theme.ink3, [3, 2])),
     [...ended, ...running].some(({ attempt }) => parseAttempt(attempt).nth > 0) && entry(t("(2): second attempt")),
   ];
 }

@@ -18,7 +18,7 @@ import { flowEntries, ganttEntries, squareEntries } from "./legend.js";
 import { jobTitle } from "./records.js";
 import { drawShuffle, drawTransfers } from "./shuffle.js";
 import { drawLabel, drawTrunk, roleTexts } from "./strip.js";
-import { beginOf, endedOf, linesOf, masterOf, parseAttempt, runningOf, spanAt, stragglersOf } from "./tasks.js";
+import { beginOf, endedOf, estimatedEnd, linesOf, masterOf, parseAttempt, runningOf, spanAt, stragglersOf } from "./tasks.js";
 
 /** Falls back to the default picture if there are too many workers for rows. Without sampled records, as in a job of sizes only or
  *  a run stored by an earlier version, the Gantt chart takes all the room. */
@@ -127,7 +127,7 @@ export class Picture extends Cards {
     const { chart } = this.plan;
     for (const attempt of this.running) {
       const box = this.#barAt(shown.index, attempt, shown.t_ns);
-      if (box) drawRunning(context, box, attempt.state === "up" ? xOf(chart, this.span, attempt.until_ns) : 0, attempt, this.late.has(attempt.attempt), this.theme);
+      if (box) drawRunning(context, box, xOf(chart, this.span, estimatedEnd(attempt)), attempt, this.late.has(attempt.attempt), this.theme);
     }
     context.fillStyle = this.theme.ink2;
     context.fillRect(xOf(chart, this.span, shown.t_ns) - 0.75, chart.y - 4, 1.5, chart.height + 4);

@@ -22,6 +22,11 @@ export function runningOf(nodes) {
   return nodes.flatMap(({ id, role, state, fields }) => (role !== "worker" ? [] : Object.entries(fields.running ?? {}).map(([attempt, progress]) => ({ ...progress, attempt, worker: id, state }))));
 }
 
+/** When a running attempt expects to end; 0 if unknown. While it reads a remote split, `until_ns` is only the end of the read. */
+export function estimatedEnd({ state, phase, until_ns }) {
+  return state === "up" && phase !== "read" ? until_ns : 0;
+}
+
 const SOON_NS = 5e9;
 
 /** The start time of the job of these attempts; 0 if it started with the run. */
