@@ -32,7 +32,7 @@ function step(row, direction) {
 function enableDragging(editor, announce) {
   let dragged = null;
   const siblingAt = (target) => dragged && [...dragged.parentElement.children].find((row) => row !== dragged && row.contains(target));
-  const sideOf = (row) => (dragged.compareDocumentPosition(row) & Node.DOCUMENT_POSITION_FOLLOWING ? "after" : "before");
+  const sideOf = (row) => (dragged.compareDocumentPosition(row) & row.DOCUMENT_POSITION_FOLLOWING ? "after" : "before");
   const clearMark = () => editor.querySelector("[data-drop]")?.removeAttribute("data-drop");
   editor.addEventListener("dragstart", (event) => {
     dragged = event.target.closest?.("[data-row]") ?? null; // selected text has no `closest`
