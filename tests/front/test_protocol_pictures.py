@@ -59,7 +59,8 @@ class Probe:
 
 def unexplained_abbreviations(texts, legend):
     """The words in `texts` that a newcomer cannot read, even with the legend."""
-    explained = {re.sub(r"\d+", "", name) for line in legend if re.search(" = |: transactions", line) for name in re.findall(r"\b[a-z]+\d+\b", line)}
+    definitions = " ".join(line for line in legend if re.search(" = |: transactions", line))
+    explained = set(re.findall(r"\b([a-z]+)\d+\b", definitions))
     found = []
     for text in texts:
         found += [word for word in re.findall(r"\b[A-Za-z]{1,2}\b", text) if word not in SHORT_WORDS and not NAMES.fullmatch(word)]
@@ -94,6 +95,18 @@ def test_picture_names_the_fault_and_explains_its_marks(page, site, key):
                 assert set(seen["kinds"]) <= set(seen["legend"]), where
             if key.startswith(("raft", "multi-paxos")):
                 assert seen["logRows"] == sum(name.startswith("server") for name in cards), where
+
+
+@pytest.mark.parametrize(("system", "config"), [
+    ("paxos", {"together": True, "acceptors": 5}), ("multi_paxos", {"servers": 9}), ("raft", {}),
+    ("two_phase_commit", {"protocol": {"name": "paxos_commit"}}), ("replicated_store", {"replication": {"name": "chain"}})])
+def test_text_stays_readable_under_random_faults(page, site, system, config):
+    nemesis = {"rate_per_s": 12, "mean_duration_ms": 200}
+    probe = Probe(page, site, {"format": "distviz-scenario/1", "system": system, "title": "Random faults", "duration_s": 1.5, "seed": 5,
+                               "config": config | {"nemesis": nemesis}})
+    for size, at_s in zip(SIZES * 2, (0, 0.35, 0.55, 0.6, 0.87, 1, 1.25, 1.5), strict=True):
+        seen = probe.look(size, at_s)
+        assert (seen["covered"], seen["colliding"], seen["unexplained"]) == ([], [], []), (size, at_s)
 
 
 def test_legend_and_cards_show_nothing_from_after_the_cursor(page, site):

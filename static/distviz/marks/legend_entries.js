@@ -9,7 +9,7 @@ import { dead, timerRing, waiting } from "./letter.js";
 import { PLAIN, drawSymbol } from "./message.js";
 import { badges } from "./node.js";
 import { shortId } from "./value.js";
-import { cutChip, oneWayChip } from "./wire.js";
+import { cutChip, drawWire, oneWayChip } from "./wire.js";
 
 const badge = (ill) => (context, x, y, theme) => badges(context, x - 4, y, 4, [ill], theme);
 
@@ -20,6 +20,7 @@ const MARKS = {
   timer: [() => t("next timeout"), (context, x, y, theme) => timerRing(context, x, y, 5, 0.65, theme)],
   cut: [() => t("link down"), (context, x, y, theme) => cutChip(context, x, y, 6, theme)],
   one_way: [() => t("link down one way"), (context, x, y, theme) => oneWayChip(context, x, y, 6.5, 0, theme)],
+  altered: [() => t("slow or lossy link"), (context, x, y, theme) => drawWire(context, [x - 6, y, x + 6, y], theme.unknown, 1.5)],
   disk: [() => t("on disk"), (context, x, y, theme) => drum(context, x, y, true, theme)],
   unsynced: [() => t("not yet on disk"), (context, x, y, theme) => drum(context, x, y, false, theme)],
   log: [() => t("log entry (hollow: not yet on disk)"), swatch((theme) => theme.ink3)],

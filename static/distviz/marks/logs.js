@@ -104,8 +104,8 @@ function drawHead(context, { index, from, until, differs }, box, { theme }) {
   context.font = `${differs ? 700 : 500} ${Math.max(11, Math.min(15, height * 0.55))}px ${theme.font}`;
   context.fillStyle = differs ? theme.failed : theme.ink3;
   const left = number(until - from + 1);
-  const text = index === undefined ? [t("{count} omitted", { count: left }), `… ${left}`] : differs ? [`≠ ${index}`, "≠"] : [String(index), ""];
-  context.fillText(textWidth(context, text[0]) <= width - 2 ? text[0] : text[1], x + width / 2, y + height / 2);
+  const text = index === undefined ? [t("{count} omitted", { count: left }), t("{count} more", { count: left }), "…"] : differs ? [`≠ ${index}`, "≠"] : [String(index), ""];
+  context.fillText(text.find((option) => textWidth(context, option) <= width - 2) ?? text.at(-1), x + width / 2, y + height / 2);
 }
 
 /** The node's name; a leader's name has its hue as background. Returns whether it was abbreviated. */
@@ -157,6 +157,11 @@ function drawSnapshot(context, y, compacted, over, { area, theme }) {
   context.textAlign = "center";
   context.fillStyle = theme.ink2;
   context.fillText(words, box.x + box.width / 2, y + area.row / 2 + 0.5);
+}
+
+function drawSnapshotSample(context, x, y, theme) {
+  hatch(context, { x: x - 5, y: y - 5, width: 10, height: 10 }, theme.line2, 4);
+  swatch(null, () => theme.ink3)(context, x, y, theme);
 }
 
 /** An ellipsis where entries are elided. */
@@ -237,6 +242,7 @@ function legendOf(logs, { area, columns, hues, painted }) {
     cells.some(isFull) && { key: "committed", words: t("committed"), draw: swatch(grey) },
     !cells.every(isFull) && { key: "uncommitted", words: t("not committed"), draw: swatch(null, grey) },
     cells.some(({ log, index }) => !isStored(log, index)) && { key: "unsynced entry", words: t("not yet on disk"), draw: swatch(null, grey, [2, 2]) },
+    logs.some(({ compacted }) => compacted > 0) && { key: "snapshot", words: t("snapshot"), draw: drawSnapshotSample },
     logs.some((log) => columns.some(({ index }) => isGap(log, index)))
       && { key: "gap", words: t("missing entry"), draw: (context, x, y, theme) => drawGap(context, { x: x - 7, y: y - 8, width: 16, height: 16 }, theme) },
     columns.some(({ differs }) => differs) && { key: "differs", words: t("≠ logs diverge"), draw: swatch((theme) => theme.failedSoft) },

@@ -67,10 +67,16 @@ export function alteration({ extra_ms: extra, loss, duplicate }) {
   return words.join(t(", ")) || t("repaired");
 }
 
-/** A label in a pill, centred at x, y. Returns its box. */
-export function pill(context, x, y, text, theme) {
+/** The box of a `pill`. */
+export function pillBox(context, x, y, text, theme) {
   context.font = `500 11px ${theme.font}`;
   const width = context.measureText(text).width + 10;
+  return { x: x - width / 2, y: y - 7.5, width, height: 15 };
+}
+
+/** A label in a pill, centred at x, y. */
+export function pill(context, x, y, text, theme) {
+  const { width } = pillBox(context, x, y, text, theme);
   roundRect(context, x - width / 2, y - 7.5, width, 15, 7.5);
   context.fillStyle = theme.unknownSoft;
   context.fill();
@@ -82,5 +88,4 @@ export function pill(context, x, y, text, theme) {
   context.fillStyle = theme.unknown;
   context.fillText(text, x, y + 0.5);
   context.textAlign = "left";
-  return { x: x - width / 2, y: y - 7.5, width, height: 15 };
 }

@@ -1,6 +1,6 @@
 // The links of a picture: which there are, the ways they take, how they are drawn, and which one is at a point.
 
-import { cutChip, alteration, drawWire, oneWayChip, pill } from "../marks/wire.js";
+import { cutChip, alteration, drawWire, oneWayChip, pill, pillBox } from "../marks/wire.js";
 import { boxAt } from "../layouts/roles.js";
 import { along, crosses, distance, way } from "../layouts/ways.js";
 
@@ -10,6 +10,7 @@ const WAYS_AT_MOST = 20_000;
 const PLACES = 65536;
 /** Where on a cut link its chip may stand, the best place first. */
 const CHIP_AT = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
+const LABEL_AT = [0.34, ...CHIP_AT];
 
 export class Wires {
   /** `boxes` of `nodes`, in order, on an `area` of [width, height]; `talk`: see trace/talk.js.
@@ -135,8 +136,13 @@ export class Wires {
     const [a, b] = [index.get(link.src), index.get(link.dst)];
     if (a === undefined || b === undefined || a === b) return;
     drawWire(context, this.between(a, b).points, theme.unknown, 1.25);
-    const [x, y] = this.point(a, b, 0.34, [0, 0]);
-    this.labels.push(pill(context, x, y, alteration(link), theme));
+    this.marks.add("altered");
+    const text = alteration(link);
+    const isFree = (box) => ![...this.boxes, ...this.labels].some((other) => overlaps(box, other));
+    const spot = LABEL_AT.map((share) => this.point(a, b, share, [0, 0])).find(([x, y]) => isFree(pillBox(context, x, y, text, theme)));
+    if (!spot) return; // the inspector still has it
+    pill(context, ...spot, text, theme);
+    this.labels.push(pillBox(context, ...spot, text, theme));
   }
 
   /** The link within `reach` px of a point, as "a->b" in the direction on whose side the point lies; or null. */
@@ -156,4 +162,8 @@ export class Wires {
   crossed(x0, y0, x1, y1) {
     return this.all().filter((one) => crosses(one, x0, y0, x1, y1)).flatMap((one) => [this.name(one, false), this.name(one, true)]);
   }
+}
+
+function overlaps(a, b) {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }

@@ -33,7 +33,7 @@ export function drawCard(context, box, card, view, theme) {
   drawBody(context, box, card, view, filled ? head : 0, theme);
   context.textBaseline = "middle";
   context.textAlign = "left";
-  const inset = Math.min(font * 0.65, box.width * 0.06) + 1;
+  const inset = box.width < 80 ? 3.5 : Math.min(font * 0.65, box.width * 0.06) + 1;
   const middle = box.y + Math.min(box.height / 2, font * (PADDING + LINE) / 2);
   const end = box.x + box.width - inset;
   const badged = box.width >= 76 || box.width < NAMED_FROM.width || box.height < 32;

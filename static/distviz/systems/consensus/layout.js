@@ -56,7 +56,7 @@ function cardSize({ along, across, slot, minor }, wanted, fitting, rows) {
   const share = minor ? FONT.minor : 1;
   const font = Math.floor(Math.max(FONT.least, Math.min(FONT.most, wanted) * share));
   const extent = Math.floor(along * Math.min(fitting, (font / share) * (rows && wanted >= FONT.least ? 1.02 : 1.3)));
-  const breadth = Math.floor(Math.min(slot, across * (font / share) * (rows ? 1.3 : 1.02)));
+  const breadth = Math.floor(Math.min(slot, across * (font / share) * (rows || wanted < FONT.least ? 1.3 : 1.02)));
   return rows ? { width: breadth, height: extent, font } : { width: extent, height: breadth, font };
 }
 

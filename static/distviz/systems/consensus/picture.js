@@ -16,8 +16,8 @@ import { TierWires, cutOff } from "./links.js";
 
 const HALO = 4;
 const TONE_WORDS = 3;
-/** A value that a simulated client wrote: the client's number, a dot, and the number of the write. */
-const GENERATED = /^\d+\.(\d+)$/;
+/** A value that a simulated client wrote: the client's number, a dot, and the number of the write, perhaps after a word. */
+const GENERATED = /^(.* )?\d+\.(\d+)$/;
 
 export class ProtocolPicture extends Logs {
   /** "rows" or "columns": the orientation of the tiers, unless the other one fits much better. */
@@ -69,8 +69,8 @@ export class ProtocolPicture extends Logs {
 
   /** A written value as the picture shows it: "#452" for a generated "0.452", and a value that a user gave as it is. */
   valueWords(value) {
-    const [, serial] = GENERATED.exec(value) ?? [];
-    return serial === undefined || this.actions.some(({ params }) => params?.value === value) ? stringText(String(value)) : `#${serial}`;
+    const [, word = "", serial] = GENERATED.exec(value) ?? [];
+    return serial === undefined || this.actions.some(({ params }) => params?.value === value) ? stringText(String(value)) : `${word}#${serial}`;
   }
 
   particulars(_node, place) {
@@ -153,8 +153,8 @@ export class ProtocolPicture extends Logs {
   }
 }
 
-/** "c0" for client-0; a later role with the same initial gets two letters, as in "co0" for coordinator-0. */
+/** "c0" for client-0, or "cl0" and "co0" where two roles have the same initial. */
 function shortNames(nodes) {
-  const roles = [...new Set(nodes.map(({ role }) => role))].sort();
-  return nodes.map(({ id, role }) => (roles.find((other) => other[0] === role[0]) === role ? shortId(id) : id.replace(/^(..).*-/, "$1")));
+  const roles = [...new Set(nodes.map(({ role }) => role))];
+  return nodes.map(({ id, role }) => (roles.some((other) => other !== role && other[0] === role[0]) ? id.replace(/^(..).*-/, "$1") : shortId(id)));
 }
