@@ -95,5 +95,6 @@ def distributed_lock(run):
     released = first_change(run, "replica-0", "leading", lambda leading: not leading)
     granted = first_change(run, "replica-1", "leading", bool)
     assert seconds(granted.at_ns - released.at_ns) == 0.4
-    never = granted.at_ns > run.document.actions[1].at_ns
-    return {"gap": released.at_ns < granted.at_ns and not never, "overlap": granted.at_ns < released.at_ns, "never": never}
+    informed = any(run.story.knows(message.id) for message in messages(run, src="replica-0", dst="master-0")
+                   if released.at_ns <= message.sent_ns < granted.at_ns)
+    return {"gap": released.at_ns < granted.at_ns, "overlap": granted.at_ns < released.at_ns, "never": informed}
