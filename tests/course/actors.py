@@ -1,7 +1,15 @@
 """Operations, messages and fields of actor systems, for the functions in tests/course/answers. Times are in ns."""
 
+from types import SimpleNamespace
+
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.judging import judge
+from tests.course.observed import Observed
+
+
+def variant(run, scenario, lane=None):
+    """Another run that an explanation refers to, with the times of the question."""
+    return Observed(SimpleNamespace(scenario=scenario, from_ns=run.from_ns, pause_ns=run.pause_ns, until_ns=run.until_ns), lane)
 
 
 def ms(duration_ns):
@@ -99,3 +107,8 @@ def leaders(run, t_ns):
 def elected(run):
     """The events after the pause in which a Raft server becomes the leader."""
     return [event for server in nodes(run, "server") if (event := first_change(run, server, "standing", lambda state: state == "leader"))]
+
+
+def learned(run, t_ns):
+    """The values that the Paxos learners know to be chosen."""
+    return {run.state(learner, t_ns)["learned"] for learner in nodes(run, "learner")} - {None}
