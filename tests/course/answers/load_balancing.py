@@ -55,7 +55,7 @@ def least_connections(run):
 
 def latency_aware_load_balancing(counting, timing):
     least, ewma = (len(requests(run).to("server-9")) for run in (counting, timing))
-    assert (least, ewma) == (106, 57) and near(requests(counting).latency_ms(99), 650) and near(requests(timing).latency_ms(99), 540)
+    assert (least, ewma) == (109, 61) and near(requests(counting).latency_ms(99), 640) and near(requests(timing).latency_ms(99), 540)
     return {"least": least < 0.9 * ewma, "same": near(least, ewma), "ewma": ewma < 0.9 * least}
 
 

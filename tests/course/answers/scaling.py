@@ -63,10 +63,10 @@ def backpressure(run):
 
 def graceful_degradation(run):
     normal, degraded = (np.median([row["completed_ns"] - row["invoked_ns"] for row in rows]) / MS
-                        for rows in (operations(run, 2, 9), operations(run)))
+                        for rows in (operations(run, 2, 9), operations(run, 12)))
     assert normal > 20 and degraded < 10
-    assert node(run, "recommendations-0", 22)["answered"] == node(run, "recommendations-0", 12)["answered"]
-    failed = total(run, "failed")
+    assert node(run, "recommendations-0", 20)["answered"] == node(run, "recommendations-0", 12)["answered"]
+    failed = total(run, "failed", 12)
     return {"errors": failed > 0, "slow": failed == 0 and degraded > 500, "fast": failed == 0 and degraded < normal}
 
 
@@ -115,7 +115,7 @@ def caching(run):
 
 
 def cache_eviction(lru, fifo):
-    recent, oldest = (np.mean([server is None for server in requests(run).server]) for run in (lru, fifo))
+    recent, oldest = (np.mean([server is None for server in requests(run, 2).server]) for run in (lru, fifo))
     assert near(recent, 0.66, 0.02) and near(oldest, 0.62, 0.02) and (1 - oldest) / (1 - recent) > 1.1
     lead = recent - oldest
     return {"slightly": 0.01 < lead < 0.1, "far": recent >= 2 * oldest, "same": abs(lead) <= 0.01, "fifo": lead < -0.01}
