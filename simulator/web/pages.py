@@ -83,7 +83,8 @@ Shapes (texts already in the page's language):
                  "recordings" (keys it replays), "config" (complete), "actions" ([{"at_ns", "kind", "target", "params"}, ...]), "url", "compare_url",
                  "hunt_url" (null where the system promises nothing), "experiment_url" (null where it has no numbers to compare)}
     BEAT        {"at_ns", "title", "text", "turn": null | {"label", and one of "action": {"kind", "target", "params", perhaps "at_ns"},
-                 "compare": [{"title", "config"}, ...], "view": "history" | "hunt" | "results" | "spacetime"}}
+                 "compare": [{"title", "config"}, ...], "view": "history" | "hunt" | "results" | "spacetime"},
+                 in a comparison "lane": the one that it describes}
     RECORDING   {"key", "name", "rows", "span_ns", "demand" (bool), "mean_demand_ms", "endpoints": [name, ...], "warnings": [...], "refused_total",
                  "visibility", "mine", "created", "url"}
     RUN         as in the socket's contract, plus "url" and "scenario" (key or null)

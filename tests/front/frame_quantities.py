@@ -7,7 +7,8 @@ from itertools import pairwise
 NUMBER = r"\d+(?:,\d{3})*(?:\.\d+)?"
 COUNTERS = {
     "Nodes up": "nodes_up", "messages in flight": "in_flight", "Messages in flight": "in_flight", "Operations in progress": "in_progress",
-    "queued": "queued", "Queued requests": "queued", "in service": "busy", "succeeded": "ok", "failed": "failed", "in the system": "in_system",
+    "queued": "queued", "Queued requests": "queued", "in service": "busy", "succeeded": "ok", "failed": "failed",
+    "in the system": "in_system",
 }
 """Labels in the inspector and the transport bar, other than gauge titles."""
 HEADLINES = {
@@ -73,7 +74,7 @@ def _line(lane: dict, label: str) -> list[str]:
 
 def _load_balancer(lane):
     texts = [at["text"] for at in lane["canvas"]]
-    yield from ((label, "figures", text) for label, text in list(pairwise(texts))[:6] if label in ("queued", "failed") and text[-1].isdigit())
+    yield from ((label, "figures", text) for label, text in pairwise(texts[:6]) if label in ("queued", "failed") and text[-1].isdigit())
     heaps = {server: count for count, server in re.findall(rf"({NUMBER}) queued at (server-\d+)", " ".join(texts))}
     rows = {row[0]: row[2] for row in lane["spoken_rows"] if row[0].startswith("server-")}
     for place, queues in (("heap", heaps), ("list", lane["listed"]), ("spoken table", rows)):

@@ -89,8 +89,8 @@ def test_comparison_queue_length_is_consistent_during_playback(page, site):
     frames = stage.ask("playing", S, 0.5, 16)
     stage.check([*frames, stage.ask("paused", 1_777_777_777, True)])
     assert len({frame["t_ns"] for frame in frames}) > 1
-    assert stage.places("queued") >= {"hub", "inspector", "transport", "spoken", "sum of the spoken table", "recount"}
-    assert stage.places("queue of server-3") >= {"card", "list", "spoken table"}
+    assert stage.places("queued") >= {"figures", "inspector", "transport", "spoken", "sum of the spoken table", "recount"}
+    assert stage.places("queue of server-3") >= {"heap", "list", "spoken table"}
 
 
 def test_gauges_match_node_state_between_samples_at_actions_and_in_charts(page, site):
@@ -152,7 +152,7 @@ MOMENTS = {
     "edge-uplink-hour": ((100.7, 2000.9), "oldest", {"inspector", "status", "recount"}),
     "federated-two-liars": ((6.3,), "accuracy", {"chart", "inspector", "transport", "status", "recount"}),
     "architecture-cold-starts": ((26,), "failing", {"transport", "status", "goodput panel"}),
-    "one-slow-server": ((33.333,), "queued", {"hub", "inspector", "transport", "status", "recount"}),
+    "one-slow-server": ((33.333,), "queued", {"figures", "inspector", "transport", "status", "recount"}),
 }
 """scenario -> (times in s, a quantity, the places in which the check must have found it)."""
 

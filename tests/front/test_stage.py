@@ -33,10 +33,9 @@ def now(page):
 def box_of(page, node):
     """The middle of a node, on the page."""
     return page.evaluate("""async (node) => {
-      const { tiers } = await import("/static/distviz/systems/load_balancer/layouts/tiers.js");
-      const { place } = await import("/static/distviz/layouts/grid.js");
+      const { boxAt, fan } = await import("/static/distviz/systems/load_balancer/layouts/fan.js");
       const area = document.querySelector(".lane-canvas").getBoundingClientRect();
-      const box = place(tiers(6, area.width, area.height).grid, Number(node.split("-")[1]));
+      const box = boxAt(fan(6, area.width, area.height).servers, Number(node.split("-")[1]));
       return [area.left + box.x + box.width / 2, area.top + box.y + box.height / 2];
     }""", node)
 

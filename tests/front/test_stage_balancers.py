@@ -29,9 +29,9 @@ def stage(page, site):
 def middle(page, balancer, servers=6, balancers=3):
     """The middle of a balancer, on the page."""
     return page.evaluate("""async ([balancer, servers, balancers]) => {
-      const { frontAt, tiers } = await import("/static/distviz/systems/load_balancer/layouts/tiers.js");
+      const { frontAt, fan } = await import("/static/distviz/systems/load_balancer/layouts/fan.js");
       const area = document.querySelector(".lane-canvas").getBoundingClientRect();
-      const box = frontAt(tiers(servers, area.width, area.height, balancers), balancer);
+      const box = frontAt(fan(servers, area.width, area.height, balancers), balancer);
       return [area.left + box.x + box.width / 2, area.top + box.y + box.height / 2];
     }""", [balancer, servers, balancers])
 
@@ -115,11 +115,11 @@ def test_what_a_balancer_carries_is_what_the_keyframe_of_that_moment_says(page, 
 def test_boxes_of_many_balancers_neither_overlap_nor_leave_the_picture(page, site):
     page.goto(f"{site}/tests/front/charts/blank.html")
     wrong = page.evaluate("""async () => {
-      const { frontAt, tiers, nodeAt } = await import("/static/distviz/systems/load_balancer/layouts/tiers.js");
+      const { frontAt, fan, nodeAt } = await import("/static/distviz/systems/load_balancer/layouts/fan.js");
       const found = [];
       for (const [width, height] of [[1076, 412], [366, 528], [520, 200], [366, 330]]) {
         for (const count of [2, 3, 12, 13, 16, 40, 64]) {
-          const layout = tiers(10, width, height, count);
+          const layout = fan(10, width, height, count);
           const boxes = [layout.clients, layout.balancer, ...Array.from({ length: count }, (ignored, index) => frontAt(layout, index))];
           boxes.forEach((a, i) => {
             if (a.x < 0 || a.y < 0 || a.x + a.width > width || a.y + a.height > height) found.push(["out", width, height, count, i]);

@@ -1,4 +1,4 @@
-"""Problems stand out on the canvas: queues as heaps of dots, and nodes that are slow, down, in doubt or the leader."""
+"""Problems stand out on the canvas: nodes that are slow, down, in doubt or the leader."""
 
 import pytest
 
@@ -33,19 +33,11 @@ def drawn(page, site):
     return lambda *asked: page.evaluate(DRAWN, list(asked))
 
 
-def test_queue_draws_one_fixed_size_dot_per_request(drawn):
-    few, many, more = (drawn("marks/queue", "queueHeap", BOX, [length, False])["dots"] for length in (3, 193, 5000))
-    assert (len(few), len(many)) == (3, 193) and len(more) > 193
-    assert len({*few, *many, *more}) == 1
-
-
-@pytest.mark.parametrize(("changes", "word"), [
-    ({"speed": 0.2}, "÷5"), ({"slow": 3}, "÷3"), ({"state": "down", "known_down": True}, "crashed")])
-def test_unhealthy_server_has_thick_border_and_label(drawn, changes, word):
-    views = [{"server": SERVER | override, "queue": 0, "busy": 0, "scale": 1} for override in ({}, changes)]
-    calm, ill = (drawn("systems/load_balancer/marks/server", "drawServer", BOX, ["card", view]) for view in views)
-    assert calm["widest"] <= 1 < 2 <= ill["widest"]
-    assert word in ill["texts"] and word not in calm["texts"]
+@pytest.mark.parametrize("changes", [{"speed": 0.2}, {"slow": 3}, {"state": "down", "known_down": True}])
+def test_unhealthy_server_has_thick_border(drawn, changes):
+    views = [{"server": SERVER | override, "busy": 0} for override in ({}, changes)]
+    calm, ill = (drawn("systems/load_balancer/marks/server", "drawServer", BOX, [view]) for view in views)
+    assert calm["widest"] < 2 <= ill["widest"]  # the words beside it: test_fan.py
 
 
 @pytest.mark.parametrize(("changes", "word"), [({"fields": {"in_doubt": {"a7": 5}}}, "in doubt"), ({"state": "down"}, "crashed")])

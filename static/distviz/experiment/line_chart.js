@@ -3,8 +3,7 @@
 import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
-import { UNCROWDED, featuredKeys } from "./featured_lines.js";
-import { LineSample, Point } from "./line_styles.js";
+import { LineSample, Point, UNCROWDED, featuredKeys } from "./line_styles.js";
 import { scaleOf } from "./scales.js";
 
 const LOWEST = 360;

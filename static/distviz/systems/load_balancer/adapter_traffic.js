@@ -90,13 +90,12 @@ export const traffic = {
     ["failed", t("failed")],
     ["down", t("crashed")],
     ["paused", t("paused")],
-    ["slow", t("slower than normal")],
     ["draining", t("draining: accepts no new requests")],
   ],
   hands: () => ({
     signs: [
       t("Requests that move too fast to see are shown as faint slow-motion trails. At high request rates, only a sample of the requests is shown."),
-      t("Each dot beside a server is a queued request. A queue that holds most of the backlog is drawn as a heap. A wire's width shows its share of the traffic."),
+      t("An amber server is slower than normal. Each dot beside a server is a queued request. A queue that holds most of the backlog is drawn as a heap. A wire's width shows its share of the traffic."),
     ],
     hands: [
       t("Click: select a node or a request."),

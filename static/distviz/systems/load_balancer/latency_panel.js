@@ -42,7 +42,7 @@ export function LatencyPanel({ desk }) {
   const at = (ns) => ({ left: `${100 * share(ns)}%` });
   return html`<section class="latency-panel" aria-label=${t("Latency distribution")}>
     <header><h2>${t("Latency")}</h2>
-      <p>${t("of the successful responses so far (p99: only 1 % took longer)")}<span>${t(" · logarithmic axis · bar height: square root of the count")}</span></p></header>
+      <p>${t("of the successful responses so far (p99: only 1 in 100 took longer)")}<span>${t(" · logarithmic axis · bar height: square root of the count")}</span></p></header>
     ${lanes.map(({ title, colour }, index) => html`<div class="latency-row" key=${index}>
       <p>${lanes.length > 1 && html`<b title=${title}><span class=${`lane-swatch lane-${index + 1}`} aria-hidden="true"></span><span>${title}</span></b>`}
         <span>${t("median {time}", { time: all[index]?.count ? approximate(span(all[index].p50), all[index].exact) : "–" })}</span></p>

@@ -1,5 +1,8 @@
 // A long queue as a heap of dots. The dots shrink as the heap fills its space; after that, each stands for several requests.
 
+/** A queue is long from this many requests per slot: a new one then waits over ten times as long as it is served. */
+export const LONG = 10;
+
 const [LARGEST, SMALLEST] = [14, 4]; // distance between dots
 const ROW = Math.sqrt(3) / 2;
 

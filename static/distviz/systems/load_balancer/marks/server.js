@@ -6,7 +6,7 @@ import { t } from "../../../lib/text.js";
 import { bars, cross, hatch } from "../../../marks/badge.js";
 import { fitting, perSecond, write } from "./text.js";
 
-const LABELLED_FROM = 10; // height of a box
+const LABELLED_FROM = 8; // height of a box
 
 /** How many times slower than usual a server works: made so, or built so. */
 export function slowness({ slow, speed = 1 }) {
@@ -34,13 +34,14 @@ export function drawServer(context, box, view, theme) {
   const off = ["down", "removed", "starting"].includes(server.state);
   const slow = !off && slowness(server) > 1;
   const labelled = box.height >= LABELLED_FROM && box.width >= 22;
-  const colour = server.state === "down" ? theme.failed : slow ? theme.unknown : off || server.state === "paused" ? theme.stopped : null;
+  const faulty = off || slow || server.state === "paused";
+  const colour = server.state === "down" ? theme.failed : slow ? theme.unknown : faulty ? theme.stopped : null;
   context.globalAlpha = server.state === "removed" ? 0.4 : 1;
   roundRect(context, box.x, box.y, box.width, box.height, Math.min(6, box.height / 4));
-  context.fillStyle = server.state === "down" ? theme.failedSoft : slow ? theme.unknownSoft : colour ? theme.stoppedSoft : theme.raised;
+  context.fillStyle = server.state === "down" ? theme.failedSoft : slow ? theme.unknownSoft : faulty ? theme.stoppedSoft : theme.raised;
   context.fill();
   context.strokeStyle = colour ?? (labelled ? theme.ink3 : theme.line2);
-  context.lineWidth = colour ? 2 : 1;
+  context.lineWidth = faulty ? 2 : 1;
   context.setLineDash(off && labelled ? [4, 3] : []);
   context.stroke();
   context.setLineDash([]);

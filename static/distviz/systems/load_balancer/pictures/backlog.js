@@ -2,9 +2,8 @@
 
 import { number, span } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
-import { LONG } from "../../../marks/queue.js";
 import { boxAt, rowOf, rowY } from "../layouts/fan.js";
-import { drawHeap, heapOf, queueDot, smallestUnit } from "../marks/heap.js";
+import { LONG, drawHeap, heapOf, queueDot, smallestUnit } from "../marks/heap.js";
 import { condition } from "../marks/server.js";
 import { approximate, block, rateText, write, writeBlock } from "../marks/text.js";
 import { outcomeTitle } from "../results/measures_traffic.js";
@@ -48,7 +47,7 @@ function drawRowQueues(context, { servers: rack, yard }, { shown: { queue }, bac
     rows[rowOf(rack, index)].long ||= backlog.isLong(index);
   });
   const most = Math.max(...rows.map(({ count }) => count));
-  const width = yard.width * (backlog.kind === "many" && yard.width > 250 ? 0.45 : 0.26);
+  const width = yard.width < 110 && backlog.kind !== "many" ? 8 : yard.width * (backlog.kind === "many" && yard.width > 250 ? 0.45 : 0.26);
   const linesAt = (pitch) => Math.max(1, Math.floor((rack.pitch * 0.85) / pitch));
   const capacity = (pitch) => Math.max(1, linesAt(pitch) * Math.floor(width / pitch));
   const pitch = [7, 6, 5].find((apart) => apart <= rack.pitch && capacity(apart) >= most) ?? 4;
@@ -91,7 +90,7 @@ function faultsOf({ shown: { servers, queue }, backlog, flow }, named) {
 function stateOf(server, queued) {
   const words = condition(server);
   const full = server.queue_limit > 0 && queued >= 0.9 * server.queue_limit;
-  const unlisted = server.state === "up" && server.known_down ? words.replace(t("up, no traffic yet"), t("out of rotation")) : words;
+  const unlisted = server.state === "up" && server.known_down ? words.replace(t("up, no traffic yet"), t("marked unhealthy")) : words;
   return [unlisted !== t("up") && unlisted, full && (queued >= server.queue_limit ? t("queue full") : t("queue almost full"))].filter(Boolean).join(t(", "));
 }
 
@@ -125,10 +124,13 @@ function captionOf({ shown, store, backlog, flow, held }, unit, size, width, the
   const title = { ...plain, size: Math.max(size, Math.min(size * 1.6, width / 8)), weight: 700 };
   const failures = flow.failing > FAILING * shown.rate_per_s && [
     { ...title, ...kind !== "none" && { size }, text: t("{rate} requests/s fail", { rate: rateText(flow.failing) }) }, { ...plain, text: outcomeTitle(flow.reason) }];
-  if (kind === "none" || total < LONG) return failures || (held.count < LONG && kind === "none" ? [{ ...title, colour: theme.ok, text: shown.queued < LONG ? t("No backlog") : t("No long queue") }] : []);
+  if (held.count >= Math.max(LONG, total) && kind !== "one") {
+    return [{ ...title, text: t("{count} queued", { count: approximate(number(held.count), held.exact) }) }, { ...plain, weight: 600, text: t("at the balancer") }, ...failures || []];
+  }
+  if (kind === "none" || total < LONG) return failures || (kind === "none" ? [{ ...title, colour: theme.ok, text: shown.queued < LONG ? t("No backlog") : t("No long queue") }] : []);
   const server = shown.servers[longest];
   const state = stateOf(server, shown.queue[longest]);
-  const wait_ns = waitAt(store, shown, longest);
+  const wait_ns = held.count < LONG && waitAt(store, shown, longest);
   const time = wait_ns && span(Number(wait_ns.toPrecision(2)));
   const place = state ? t("at {server} ({state})", { server: server.id, state }) : t("at {server}", { server: server.id });
   return [

@@ -1,11 +1,14 @@
 // The picture of a load balancer: the key figures, the fan from the balancer to the servers, their queues, and the requests in flight.
 
 import { sizeCanvas } from "../../../lib/canvas.js";
+import { number } from "../../../lib/format.js";
+import { t } from "../../../lib/text.js";
 import { prepare, stroke } from "../../../marks/dots.js";
 import { WAY, clear, flight, flightBuffer } from "../../../trace/flight.js";
 import { frame } from "../../../trace/frame.js";
 import { along, boxAt, fan, frontAt, nodeAt, wireIn, wireOut, wireToHub } from "../layouts/fan.js";
 import { drawServer } from "../marks/server.js";
+import { write } from "../marks/text.js";
 import { flowAt, heldAt, longestHop } from "../trace/flow.js";
 import { responsesUpTo } from "../trace/responses.js";
 import { backlogOf, drawBacklog } from "./backlog.js";
@@ -67,6 +70,10 @@ export class Picture {
     shown.servers.forEach((server, index) => {
       drawServer(nodes, boxAt(layout.servers, index), { server, busy: shown.busy[index], rate: scene.flow.rates?.[index], ...marked(server.id) }, theme);
     });
+    if (layout.servers.columns > 1 && !layout.stacked) {
+      const style = { size: 11.5, weight: 600, colour: theme.ink2, align: "right" };
+      write(nodes, t("{count} servers", { count: number(layout.count) }), (layout.hub.x + layout.servers.x) / 2, layout.servers.y + 6, style, theme);
+    }
     drawBacklog(nodes, layout, scene, theme);
   }
 
@@ -74,14 +81,14 @@ export class Picture {
     const { buffer } = this;
     clear(buffer);
     buffer.hop_ns = longestHop(store);
-    const number = store.shownAt(t_ns);
-    if (!store.has(number)) return;
-    const requests = store.requests(number);
-    const { from_ns, tables: { attempts } } = store.segment(number);
+    const current = store.shownAt(t_ns);
+    if (!store.has(current)) return;
+    const requests = store.requests(current);
+    const { from_ns, tables: { attempts } } = store.segment(current);
     if (requests) flight(requests, t_ns, linger_ns, buffer, this.every);
     if (attempts) flight(attempts, t_ns, linger_ns, buffer, this.every);
     // Trails that began in earlier windows.
-    for (let at = number, begin_ns = from_ns; at > 0 && t_ns - begin_ns < linger_ns; at -= 1) {
+    for (let at = current, begin_ns = from_ns; at > 0 && t_ns - begin_ns < linger_ns; at -= 1) {
       const before = store.segment(at - 1);
       if (!before?.tables.requests) break;
       flight(before.tables.requests, t_ns, linger_ns, buffer, this.every, begin_ns);
@@ -154,6 +161,11 @@ function signOf(buffer, at) {
   return buffer.way[at] === WAY.HOME ? "home" : "out";
 }
 
+/** In panic mode, a running server gets requests although it is marked unhealthy. */
+function isUnused({ state, known_down: unhealthy }, rate) {
+  return ["up", "paused"].includes(state) ? unhealthy && !rate : unhealthy || state !== "down";
+}
+
 /** A wire's width shows its share of the traffic. It is red if it feeds a long queue or a crashed server, and dashed if out of rotation. */
 function drawWires(context, layout, { shown: { servers }, flow: { rates }, backlog }, theme) {
   const wire = ([a, b, c, d], colour, width, dash = []) => {
@@ -172,7 +184,7 @@ function drawWires(context, layout, { shown: { servers }, flow: { rates }, backl
   const total = rates?.reduce((sum, rate) => sum + rate, 0);
   for (let row = 0; row < rows; row += 1) {
     const members = Array.from({ length: Math.min(columns, servers.length - row * columns) }, (_, column) => row * columns + column);
-    const unused = members.every((index) => servers[index].known_down || !["up", "paused", "down"].includes(servers[index].state));
+    const unused = members.every((index) => isUnused(servers[index], rates?.[index]));
     const bad = !unused && members.some((index) => (servers[index].state === "down" && !servers[index].known_down) || (backlog.kind === "one" && index === backlog.longest));
     const load = total ? (rows * members.reduce((sum, index) => sum + rates[index], 0)) / total : 1;
     wire(wireOut(layout, row), bad ? theme.failed : theme.line2, unused ? 1 : Math.min(6, 0.4 + load * (rows > 16 ? 0.6 : 1.1)), unused ? [3, 3] : []);

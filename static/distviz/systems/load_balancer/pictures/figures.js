@@ -15,7 +15,7 @@ export function p99Text(responses) {
 export function drawFigures(context, box, { shown, responses, backlog }, theme) {
   const counts = (count, exact) => [approximate(number(count), exact), approximate(brief(count), exact), brief(count)];
   const { failed } = shown.totals;
-  const longTail = responses?.p99 > LONG_TAIL * responses?.p50;
+  const longTail = backlog.kind !== "none" && responses?.p99 > LONG_TAIL * responses?.p50;
   const figures = [
     { labels: [t("p99 latency of responses so far"), t("p99 latency so far"), t("p99 so far")], values: [p99Text(responses)], colour: longTail ? theme.failed : theme.ink },
     { labels: [t("queued")], values: counts(shown.queued, shown.steady), colour: backlog.kind === "none" ? theme.ink : theme.failed },

@@ -3,11 +3,10 @@
 import { roundRect } from "../../../lib/canvas.js";
 import { number, percent } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
-import { LONG } from "../../../marks/queue.js";
 import { carried, hitsAround } from "../../../trace/balancers.js";
 import { frontAt } from "../layouts/fan.js";
 import { carriedText, drawBalancer, frontCondition } from "../marks/balancer.js";
-import { drawHeap, heapOf } from "../marks/heap.js";
+import { LONG, drawHeap, heapOf } from "../marks/heap.js";
 import { drawFocus } from "../marks/server.js";
 import { strategyHint, strategyTitle } from "../marks/strategy.js";
 import { approximate, block, perSecond, rateText, write, writeBlock } from "../marks/text.js";

@@ -95,7 +95,7 @@ function extract({ from_ns, until_ns, meta, tables: { requests, attempts } }) {
       if (table !== requests) note(extra, 0, sent_ns);
       else if (table.outcome[row] > 1) note(failed, table.outcome[row], sent_ns + table.done[row]);
       if (table.server[row] === NO_SERVER) return;
-      note(routed, table.server[row], sent_ns + table.at_balancer[row]);
+      note(routed, table.server[row], sent_ns + (Number.isNaN(table.at_server[row]) ? table.back[row] : table.at_server[row]));
       note(departed, table.server[row], sent_ns + table.depart[row]);
     });
   }

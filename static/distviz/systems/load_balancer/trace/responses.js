@@ -44,6 +44,7 @@ function sum(items, valueOf) {
 /** The smallest value up to `high` for which the monotonic `holds` is true. */
 function smallest(holds, high) {
   let low = 0;
+  if (holds(low)) return low;
   for (let step = 0; step < BISECTIONS; step += 1) {
     const middle = (low + high) / 2;
     if (holds(middle)) high = middle;

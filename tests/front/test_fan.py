@@ -1,0 +1,157 @@
+"""The load balancer's fan: its numbers agree with a recount of the trace and with theory, and it is legible at every size."""
+
+import base64
+import re
+from bisect import bisect_right
+from itertools import pairwise
+
+import pytest
+from playwright.sync_api import expect
+
+from simulator.runs.codec import unpack
+from simulator.scenarios import library
+from tests.front.fake_cluster import FakeCluster
+
+pytestmark = pytest.mark.proof
+
+S = 1_000_000_000
+PROBE = "async ([name, ...given]) => (await import('/tests/front/fan_probe.js'))[name](...given)"
+SIZES = ((1076, 470), (530, 400), (660, 300), (326, 290), (392, 210), (262, 370), (182, 260))
+"""One and two lanes on a laptop, one and two in the course, two in an embed, four on a laptop, two on a phone."""
+THIRD_SERVER = """async () => {
+    const { boxAt, fan } = await import("/static/distviz/systems/load_balancer/layouts/fan.js");
+    const { clientWidth, clientHeight } = document.querySelector(".lane-canvas");
+    const { x, y, width, height } = boxAt(fan(10, clientWidth, clientHeight).servers, 2);
+    return { x: x + width / 2, y: y + height / 2 };
+}"""
+LANES = [("Round robin", {}), ("Peak EWMA", {"strategy": {"name": "peak_ewma"}})]
+
+
+def document(seconds, rate_per_s, mean_ms, servers, **config):
+    """A scenario with round robin, Poisson arrivals and exponential service times."""
+    return {"format": "distviz-scenario/1", "system": "load_balancer", "title": "Test", "duration_s": seconds, "seed": 3, "config": {
+        "arrivals": {"law": "poisson", "rate_per_s": rate_per_s}, "service": {"law": "exponential", "mean_ms": mean_ms},
+        "servers": servers, "strategy": {"name": "round_robin"}, **config}}
+
+
+PROXY_QUEUE = document(10, 150, 50, [{"count": 6, "max_connections": 1}], queue={"on": True},
+                       server_delay={"law": "constant", "delay_ms": 5})
+SEVERAL_BALANCERS = document(10, 150, 50, [{"count": 6}], balancers={"count": 5})
+
+
+@pytest.fixture
+def probe(page, site):
+    """probe(scenario) -> (call(name, *arguments) into fan_probe.js, the run's payloads)."""
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    page.add_style_tag(url=f"{site}/static/distviz/style/tokens.css")
+
+    def load(scenario):
+        runs = FakeCluster(scenario)
+        run = runs.first[0]
+        page.evaluate(PROBE, ["load", run, [base64.b64encode(payload).decode() for payload in runs.payloads[run["id"]]]])
+        return lambda *call: page.evaluate(PROBE, list(call)), runs.payloads[run["id"]]
+
+    return load
+
+
+def requests_of(payloads):
+    """Every request of an unsampled trace, as its last segment has it."""
+    latest = {}
+    for payload in payloads:
+        table = {name: column.tolist() for name, column in unpack(payload)["tables"]["requests"].items()}
+        latest |= {row[0]: dict(zip(table, row, strict=True)) for row in zip(*table.values(), strict=True)}
+    return list(latest.values())
+
+
+def latencies_of(requests, t_ns):
+    return sorted(request["done"] for request in requests if request["outcome"] == 1 and request["sent_ns"] + request["done"] <= t_ns)
+
+
+def percentile(ordered, percent):
+    return ordered[-(-len(ordered) * percent // 100) - 1]
+
+
+@pytest.mark.parametrize("key", ["one-slow-server", "black-hole"])
+def test_percentiles_and_histogram_match_a_recount_of_the_responses_so_far(probe, key):
+    call, payloads = probe(key)
+    requests = requests_of(payloads)
+    assert call("latency", 0)["count"] == 0
+    for t_ns in (345_678_901, 7 * S, 23_456_789_012, 60 * S):
+        shown, counted = call("latency", t_ns), latencies_of(requests, t_ns)
+        assert shown["exact"] and shown["count"] == len(counted)
+        assert (shown["p50"], shown["p99"]) == pytest.approx((percentile(counted, 50), percentile(counted, 99)), rel=1e-9)
+        assert shown["bins"] == [bisect_right(counted, high) - bisect_right(counted, low) for low, high in pairwise(shown["edges"])]
+        assert sum(shown["bins"]) == len(counted)
+
+
+def test_p99_of_a_sampled_trace_includes_a_server_that_the_sample_misses(probe):
+    scenario = document(0.6, 900_000, 0.002, [{"count": 3}, {"count": 1, "speed": 0.5}])
+    call, payloads = probe(scenario)
+    assert 3 not in {request["server"] for request in requests_of(payloads)}
+    shown = call("latency", 600_000_000)
+    assert not shown["exact"]
+    assert shown["p99"] / 1e6 == pytest.approx(FakeCluster(scenario).first[0]["summary"]["latency_ms"]["p99"], rel=0.2)
+    assert call("draw", 600_000_000, 530, 400)["texts"][1].startswith("≈ ")
+
+
+def test_heap_has_a_dot_per_queued_request_and_the_wait_matches_theory(probe):
+    call, payloads = probe("one-slow-server")
+    queued = sum(request["server"] == 9 and request["sent_ns"] + request["at_server"] <= 30 * S
+                 and not request["sent_ns"] + request["start"] <= 30 * S for request in requests_of(payloads))
+    drawn = call("draw", 30 * S, 530, 400)
+    words = " ".join(drawn["texts"])
+    assert drawn["red"] == queued > 150 and f"{queued} queued at server-9 (5× slower)" in words
+    assert float(re.search(r"waits about (\d+) s", words)[1]) == pytest.approx(queued * 0.25, rel=0.2)  # 50 ms at a fifth of the speed
+
+
+def test_crashed_server_is_named_with_the_traffic_that_it_still_gets(probe):
+    call, payloads = probe("black-hole")
+    sent = sum(request["server"] == 4 and 20 * S < request["sent_ns"] + request["at_server"] <= 23 * S for request in requests_of(payloads))
+    assert f"crashed, not yet detected; still gets {sent / 3:.0f} requests/s" in " ".join(call("draw", 23 * S, 530, 400)["texts"])
+    assert "crashed" not in " ".join(call("draw", 20 * S - 1, 530, 400)["texts"])
+
+
+def test_requests_in_the_proxy_queue_are_at_the_balancer_and_not_on_wires(probe):
+    call, payloads = probe(PROXY_QUEUE)
+    requests = requests_of(payloads)
+    for t_ns in (7 * S, 8 * S, 9 * S):
+        sent = [request for request in requests if request["sent_ns"] <= t_ns]
+        waiting = sum(not request["sent_ns"] + request["at_server"] - 5e6 <= t_ns for request in sent)
+        travelling = sum(0 < request["sent_ns"] + request["at_server"] - t_ns < 5e6 for request in sent)
+        drawn = call("draw", t_ns, 1076, 470, 0)
+        assert drawn["forwarded"] <= travelling < 6
+        assert waiting - 6 <= drawn["red"] <= waiting and f"{drawn['red']} waiting at the balancer" in " ".join(drawn["texts"])
+
+
+@pytest.mark.parametrize(("scenario", "seconds"), [
+    ("one-slow-server", 36), ("black-hole", 23), ("overload", 50), ("grey-failure", 25), ("panic", 30), ("crash-at-the-peak", 27),
+    ("many-small-servers", 30), (PROXY_QUEUE, 9), (SEVERAL_BALANCERS, 9), (document(2, 3000, 100, [{"count": 300}]), 1.5),
+], ids=lambda value: "custom" if isinstance(value, dict) else None)
+def test_nothing_covers_text_and_every_node_can_be_clicked_at_any_size(probe, scenario, seconds):
+    call, _payloads = probe(scenario)
+    assert {size: faults for size in SIZES if (faults := call("draw", seconds * S, *size)["faults"])} == {}
+
+
+def test_comparison_table_adds_up_and_the_story_continues_after_a_crash(page, site):
+    runs = FakeCluster("one-slow-server", LANES)
+    page.set_viewport_size({"width": 1440, "height": 900})
+    runs.open(page, site, t_ns=20 * S, beats=[beat | {"lane": 0} for beat in library.builtin()["one-slow-server"].story("en")])
+    titles = page.locator(".story-title")
+    expect(titles).to_contain_text(["Same requests", "Round robin", "The queue grows", "Idle capacity", "Tail latency", "Your turn"])
+    expect(page.locator(".story li p")).to_contain_text("In “Round robin”: server-9 can handle only 4")
+    page.emulate_media(reduced_motion="reduce")
+    expect(page.locator(".latency-p99")).to_have_count(2)
+    page.get_by_role("application").last.dblclick(position=page.evaluate(THIRD_SERVER))
+    expect(titles).to_contain_text(["Same requests", "Round robin", "The queue grows", "You crashed server-2", "Tail latency", "Results"])
+    page.get_by_role("button", name="Overview").click()
+    titles.filter(has_text="Tail latency").click()
+    expect(page.locator(".transport-now")).to_have_text("40.00 s")
+    for lane, run in enumerate(run for run in runs.runs.values() if run["journal"]):
+        requests = [request for request in requests_of(runs.payloads[run["id"]]) if request["sent_ns"] <= 40 * S]
+        ok = latencies_of(requests, 40 * S)
+        failed = sum(request["outcome"] > 1 and request["sent_ns"] + request["done"] <= 40 * S for request in requests)
+        cells = page.locator(f".requests-so-far tbody td:nth-of-type({lane + 1})")
+        expect(cells).to_have_text([f"{count:,}" for count in (len(ok), failed, len(requests) - len(ok) - failed, len(requests))])
+        p99 = f"{percentile(ok, 99) / S:.3g} s" if lane == 0 else f"{percentile(ok, 99) / 1e6:.0f} ms"
+        expect(page.locator(".latency-p99").nth(lane)).to_have_text(f"p99 {p99}")
+        expect(page.locator(".story li p")).to_contain_text(f"{p99} in “{LANES[lane][0]}”")
