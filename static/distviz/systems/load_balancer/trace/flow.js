@@ -49,7 +49,7 @@ function backloggedSince(store, t_ns, index) {
 /** The longest that a request takes from a balancer to a server, in ns. One that takes longer has been waiting at the balancer. */
 export function longestHop({ config }) {
   const delay = config?.server_delay;
-  const longest_ms = delay?.delay_ms ?? delay?.maximum_ms ?? 12 * (delay?.mean_ms ?? Infinity);
+  const longest_ms = delay?.law === "none" ? 0 : delay?.delay_ms ?? delay?.maximum_ms ?? 12 * (delay?.mean_ms ?? Infinity);
   return 1e6 * (longest_ms + (config?.zones?.cross_ms ?? 0));
 }
 
