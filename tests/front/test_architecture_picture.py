@@ -1,8 +1,11 @@
 """The live picture of an architecture: its geometry, what it says, and the interface that the editor uses."""
 
+import re
+
 import pytest
 
 from simulator.scenarios.library import builtin
+from tests.front.status_cases import CASES
 from tests.front.status_line import S, load, recorded
 
 pytestmark = pytest.mark.proof
@@ -48,7 +51,7 @@ def test_nothing_overlaps_text_stays_inside_and_dots_stay_on_wires(page, site, k
 
 @pytest.mark.parametrize(("key", "at_s", "texts", "shapes"), [
     ("retry-storm", 35, {"Bottleneck", "Demand", "Capacity", "A new request waits "}, {"retry", "failed"}),
-    ("cold-starts", 22, {"Throttled", "Cold starts so far", "Cost so far"}, {"good", "rejected"}),
+    ("cold-starts", 22, {"Throttled", "Cold starts so far", "Cost so far", "  cannot scale fast enough"}, {"good", "rejected"}),
     ("half-open", 40, {"Under attack", "SYN flood", "SYN backlog", "Goodput of real users"}, {"attack", "rejected"}),
     ("false-payments", 10, {"Attacker", "Message tampering"}, {"good", "attack"}),
     ("hidden-outage", 30, {"Down"}, {"good", "retry"}),
@@ -59,6 +62,15 @@ def test_trouble_is_named_and_traffic_has_its_shape(page, site, key, at_s, texts
       picture.draw(view(argument));
       return [picture.texts.map(({ text }) => text), Object.keys(picture.dots).filter((shape) => picture.dots[shape].length)];""", at_s * S)
     assert texts <= set(written) and shapes <= set(drawn)
+
+
+def test_calls_lost_in_the_network_are_not_shown_as_queued(page, site):
+    document, at_s, *_ = CASES["lost requests"]
+    written = evaluate(page, site, document, """
+      const picture = recording(1040, 620);
+      picture.draw(view(argument));
+      return picture.texts.map(({ text }) => text).join("|");""", at_s * S)
+    assert re.search(r"\d+ hanging", written) and "Unreachable" in written and not re.search("queued|waits", written)
 
 
 def test_between_samples_only_dots_move_and_with_reduced_motion_nothing(page, site):

@@ -177,7 +177,7 @@ def test_status_line_canvas_and_live_region_track_outage(page, stage, at_s, said
 @pytest.mark.quick_rows("line")
 @pytest.mark.parametrize(("document", "at_s", "said", "shown"), [
     (scenario(6, {"devices": {"count": 60, "nodes": 4}, "sites": {"count": 1}, "mqtt": {"connects_per_s": 5}}), 3.1,
-     "44 CONNECTs are queued at site-0; 16 of 60 devices are connected", "44 CONNECTs queued"),
+     "44 connection requests are queued at site-0; 16 of 60 devices are connected", "44 connection requests queued"),
     (scenario(12, {"devices": {"count": 20, "nodes": 2}, "updates": {"first_share": 0.25, "install_s": 1, "watch_s": 4}},
               (2, "roll_out", "cloud-0", {"breaks": 1})), 5.5, "firmware 2 (wave 1 of 2) has broken 5 of 20 devices", "wave 1 of 2"),
     (scenario(6, {"devices": {"count": 2}, "readings": {"every_s": 1}, "tasks": {"every_s": 1, "place": "cloud"}}), 5,
@@ -204,7 +204,7 @@ def test_drag_partitions_uplink_and_double_click_crashes_device(page, stage):
     draw(page, (site["x"], site["y"] - 8), (site["x"] + site["width"], site["y"] - 8))
     assert fake.acts() == [{"kind": "partition", "target": "", "params": {"groups": "region-0|site-0"}}]
     expect(page.locator(".cut-chip")).to_contain_text("link failure: site-0 ↮ region-0")
-    page.wait_for_function("() => window.seen.picture.height === document.querySelector('.lane-canvas').clientHeight")
+    page.wait_for_function("() => window.seen.picture.canvasHeight === document.querySelector('.lane-canvas').clientHeight")
     device = box(page, "device-3")
     page.locator(".lane-canvas").dblclick(position={"x": device["x"] + device["width"] / 2, "y": device["y"] + device["height"] / 2})
     assert {"kind": "crash", "target": "device-3"}.items() <= fake.acts(2)[1].items()

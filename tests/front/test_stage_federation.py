@@ -18,6 +18,12 @@ PLACED = """async ([clients, width, height]) => {
   const { arrangeFederation } = await import("/static/distviz/systems/federated_learning/layout.js");
   return arrangeFederation([{ role: "server" }, ...Array.from({ length: clients }, () => ({ role: "client" }))], width, height);
 }"""
+ABOVE_LEGEND = """async ([width, height]) => {
+  const { Picture } = await import("/static/distviz/systems/federated_learning/federated_learning.js");
+  const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));
+  picture.resize(width, height);
+  return picture.height;
+}"""
 READ = """async ([model, hands]) => {
   const { blocksOf } = await import("/static/distviz/systems/federated_learning/handwriting.js");
   const { recognise } = await import("/static/distviz/systems/federated_learning/digit_model.js");
@@ -57,7 +63,8 @@ def opened(page, site, stage, t_ns=END, size=(1440, 900)):
 def box_of(page, place):
     """The layout box of the node at the given index, in canvas coordinates."""
     area = page.locator(".lane-canvas").bounding_box()
-    return page.evaluate(PLACED, [20, round(area["width"]), round(area["height"])])["boxes"][place]
+    size = [round(area["width"]), round(area["height"])]
+    return page.evaluate(PLACED, [20, size[0], page.evaluate(ABOVE_LEGEND, size)])["boxes"][place]
 
 
 def write(page, *strokes):

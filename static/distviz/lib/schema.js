@@ -1,7 +1,7 @@
 // Reads the JSON Schema of a Config: what a value is made of, its defaults, what is wrong with it, what was changed.
 // A path is a dotted string as in the server's errors: "config.servers.0.count".
 
-import { t } from "./text.js";
+import { t, tn } from "./text.js";
 import { number, quantity } from "./format.js";
 
 /** `node` with its $ref followed; what stands beside the reference wins. */
@@ -197,7 +197,7 @@ export function said(raw, root, value) {
   if (value === null || value === undefined) return t("none");
   const both = union(node, root);
   if (both) return choiceTitle(chosen(both, value));
-  if (node.input === "curve" && Array.isArray(value)) return t("{count} points", { count: value.length });
+  if (node.input === "curve" && Array.isArray(value)) return tn("{count} point", "{count} points", value.length, { count: value.length });
   if (Array.isArray(value)) return value.map((item) => said(node.items, root, item)).join(" + ");
   if (typeof value === "object") return saidObject(node, root, value);
   if (typeof value === "number") return quantity(number(value, 6), node.unit);

@@ -2,7 +2,7 @@
 
 import { readTheme } from "../lib/canvas.js";
 import { span } from "../lib/format.js";
-import { t } from "../lib/text.js";
+import { t, tn } from "../lib/text.js";
 import { escaped, SvgPen } from "../marks/pen.js";
 import { Shown } from "../trace/spacetime_shown.js";
 import { warpOf } from "../trace/spacetime_warp.js";
@@ -74,7 +74,7 @@ function said(t_ns, view) {
 function heading(words, scene, theme) {
   const pen = new SvgPen(theme);
   pen.text(MARGIN, 22, words, { size: 15, weight: 600, colour: theme.ink });
-  const more = scene.dense ? t("{count} messages, shown as density bands", { count: scene.messages }) : t("{count} messages over {length}", { count: scene.messages, length: span(scene.until_ns - scene.from_ns) });
+  const more = scene.dense ? t("{count} messages, shown as density bands", { count: scene.messages }) : tn("{count} message over {length}", "{count} messages over {length}", scene.messages, { count: scene.messages, length: span(scene.until_ns - scene.from_ns) });
   pen.text(MARGIN, 38, more, { size: 10.5, colour: theme.ink3 });
   return pen.done();
 }

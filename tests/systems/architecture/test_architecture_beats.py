@@ -43,7 +43,7 @@ class Moment:
 CLAIMS = {
     ("shop-checkout", 2, 1): lambda at: at.lately("payment-0", "answered") > 0 < at.lately("payment-1", "answered"),
     ("cache-flushed", 0, 1): lambda at: at.now("cache", "misses") > 3 * at.now("cache", "hits"),
-    ("cache-flushed", 1, 0.1): lambda at: at.lately("cache", "misses") > 16.7,
+    ("cache-flushed", 1, 0.6): lambda at: at.lately("cache", "misses") > 0.6 * 167 and at.now("products", "waiting") > 10,
     ("cache-flushed", 2, 1): lambda at: at.now("products", "waiting") < 3 and at.lately("cache", "hits") > 150,
     ("stampede", 0, 2): lambda at: at.lately("articles", "answered") == at.now("articles", "calls") == 0,
     ("stampede", 1, 1): lambda at: at.now("articles", "waiting") > 30,

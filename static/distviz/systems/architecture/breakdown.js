@@ -2,7 +2,7 @@
 
 import { number, span } from "../../lib/format.js";
 import { html } from "../../lib/html.js";
-import { t } from "../../lib/text.js";
+import { t, tn } from "../../lib/text.js";
 import { rateText } from "./bottleneck.js";
 
 /** Callees that get a row of their own, and the share of the latency from which they do. */
@@ -74,7 +74,7 @@ function Invocations({ pool: { warm_per_s, cold_per_s, waited_per_s, throttled_p
 
 /** The reasons are known for all real users together, so they are listed only where these clients are the only ones that see failures. */
 function Outcomes({ readings: { goodput }, reading: { served, failed, stalled, pending } }) {
-  if (!served && !failed) return stalled ? html`<${Parts} title=${t("No call completes")} parts=${[]}><p>${t("{count} requests are waiting for a response", { count: number(pending) })}</p><//>` : null;
+  if (!served && !failed) return stalled ? html`<${Parts} title=${t("No call completes")} parts=${[]}><p>${tn("{count} request is waiting for a response", "{count} requests are waiting for a response", pending, { count: number(pending) })}</p><//>` : null;
   const titles = {
     throttled: (values) => t("Throttled at {component}", values), rejected: (values) => t("Rejected at {component}", values),
     dropped: (values) => t("Dropped at {component}", values), timeout: (values) => t("Timed out at {component}", values),

@@ -2,11 +2,13 @@
 
 import { number, percent, three } from "../../lib/format.js";
 import { html } from "../../lib/html.js";
+import { sentences } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
 import { time } from "../../results/figures.js";
 import { Objective } from "../../results/objective.js";
 import { Outcome as ActorOutcome } from "../../results/outcome_actors.js";
 import { Service } from "../../results/service.js";
+import { FULL } from "./blocking.js";
 import { Calibration } from "./calibration.js";
 
 export function Outcome({ lane }) {
@@ -20,10 +22,14 @@ export function Outcome({ lane }) {
 function ServedLoad({ run, summary }) {
   if (!summary.service) return null;
   const { bottleneck_sentence: bottleneck, stable, stability } = summary;
+  const caveat = summary.served && isAtCapacity(summary.bottleneck_details)
+    ? t("Stable only means that no queue keeps growing. A saturated component has no spare capacity, so requests wait for it.") : "";
   return html`<${Service} summary=${summary} />
-    ${bottleneck && (stable || !stability.includes(bottleneck)) && html`<p class="results-bottleneck"><b>${t("Bottleneck")}</b> ${bottleneck}</p>`}
+    ${bottleneck && (stable || !stability.includes(bottleneck)) && html`<p class="results-bottleneck"><b>${t("Bottleneck")}</b> ${sentences(bottleneck, caveat)}</p>`}
     ${summary.objective && html`<${Objective} run=${run} objective=${summary.objective} />`}`;
 }
+
+const isAtCapacity = (bottleneck) => bottleneck?.saturated && bottleneck.utilisation >= FULL;
 
 const FAILURES = {
   timeout: () => t("timed out"), late: () => t("missed the deadline"), crashed: () => t("lost in a crash"), refused: () => t("sent to a crashed server"),

@@ -117,3 +117,6 @@ function search(segment) {
   }
   return found;
 }
+
+/** Whether a broker has a long queue of connection requests. Short ones also occur in a healthy system. */
+export const isSwamped = ({ knocking }) => knocking >= 10;

@@ -27,7 +27,7 @@ export function placeText(place) {
 }
 
 export function connectQueueText(count) {
-  return tn("{count} CONNECT queued", "{count} CONNECTs queued", count, { count: number(count) });
+  return tn("{count} connection request queued", "{count} connection requests queued", count, { count: number(count) });
 }
 
 export function devicesText(count) {

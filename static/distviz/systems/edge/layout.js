@@ -4,7 +4,7 @@ import { dotsIn } from "./devices.js";
 
 const MARGIN = 10;
 const GUTTER = 78;
-const [FOOT, FOOTED_FROM] = [23, 200]; // space for the lane's note that messages are sampled
+const FOOT = 4;
 const KEY_LINE = 18;
 const SITE_WIDEST = 250;
 const SEAT_WIDEST = 104;
@@ -23,7 +23,7 @@ export function arrangeMap({ sites, seats, size }, width, height) {
   const middle = left + (column * sites) / 2;
   const top = roomy ? MARGIN : 6 + KEY_LINE * (width < 700 && height >= 260 ? 2 : 1);
   const stacked = roomy || height >= 500;
-  const rows = heightsOf({ column, stacked, scale, devices: seats * size }, height - top - (height >= FOOTED_FROM ? FOOT : 6));
+  const rows = heightsOf({ column, stacked, scale, devices: seats * size }, height - top - FOOT);
   const hub = Math.min(214 * scale, stacked ? width - 2 * MARGIN : (width - 2 * MARGIN) * 0.44);
   const box = (x, y, across, down) => ({ x: Math.round(x - across / 2), y: Math.round(y), width: Math.floor(across), height: Math.floor(down) });
   const under = stacked ? top + rows.hub + rows.backbone : top;

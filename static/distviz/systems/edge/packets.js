@@ -3,6 +3,7 @@
 import { t } from "../../lib/text.js";
 import { drawSymbol } from "./devices.js";
 import { dead, waiting } from "../../marks/letter.js";
+import { markEntry } from "../../marks/legend_entries.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { widthOf } from "./sites.js";
 import { gradeOf } from "./ages.js";
@@ -43,6 +44,16 @@ export class Packets extends Couriers {
       this.#known.set(id, { ...packetOf(found), sent_ns: found.sent_ns });
     }
     return this.#known.get(id);
+  }
+
+  /** The legend: readings and their acknowledgements, and the other packets while there are any. */
+  explain({ store, t_ns }, _kinds, others) {
+    const { count, id, look } = this.buffer;
+    const sorts = new Set(["reading", "answer", ...Array.from({ length: count }, (_, at) => this.#packet(store, id[at], t_ns).sort)]);
+    const names = { reading: t("reading"), answer: t("acknowledgement or ping"), connect: t("connection request"), will: t("will message"), task: t("task"), news: t("other message") };
+    const entry = ([sort, words]) => ({ key: sort, words, draw: (context, x, y, theme) => this.#paint(new CanvasPen(context, theme), { x, y, sort, made_ns: 0, sent_ns: 0 }, sort === "answer" ? 2.5 : 4) });
+    const queued = look.subarray(0, count).includes(LOOK.WAITING) ? [markEntry("queued")] : [];
+    return [...Object.entries(names).filter(([sort]) => sorts.has(sort)).map(entry), markEntry("lost"), ...queued, ...others];
   }
 
   draw(context, { store, t_ns, message }, width, boxes, theme) {

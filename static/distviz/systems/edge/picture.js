@@ -12,7 +12,7 @@ import { CanvasPen } from "../../marks/pen.js";
 import { drawConnectQueue, drawSpill, drawCard, widthOf } from "./sites.js";
 import { agesOf, boundsOf, gradesOf, heardOf, sizeOf } from "./ages.js";
 import { clusterFrame } from "../../trace/cluster.js";
-import { connectedOf, fleetOf, isCut, mostAtOneSite, recently, sum, uplinkOf, updatedOf } from "./fleet.js";
+import { connectedOf, fleetOf, isCut, isSwamped, mostAtOneSite, recently, sum, uplinkOf, updatedOf } from "./fleet.js";
 import { illsOf } from "../../trace/usual.js";
 import { Picture as Cards } from "../../pictures/cards.js";
 import { Links } from "./links.js";
@@ -28,8 +28,9 @@ const SPILLS_FROM = 0.9; // a draining spool no longer drops messages
 export class Picture extends Cards {
   couriers = new Packets();
 
-  legendLines() {
-    return 0;
+  /** Of the packets only: the symbols of the devices have a legend of their own. */
+  legendLines(width, height) {
+    return height < 200 ? 0 : width < 560 ? 2 : 1;
   }
 
   draw(view) {
@@ -131,7 +132,7 @@ export class Picture extends Cards {
     for (const move of this.recent.moves) this.#move(pen, move, this.boxOf(move.node, shown));
   }
 
-  /** The caption of a field: its device count, or the data age if any data is stale. */
+  /** The caption of a field: its device count, or how many devices cannot connect, or the data age if any data is stale. */
   #caption(pen, site, nth) {
     const { fields, grid, scale } = this.plan;
     if (!grid.caption) return;
@@ -140,8 +141,10 @@ export class Picture extends Cards {
     const all = sum(this.fleet.at.get(site.id), sizeOf);
     const age = ageText(oldest_ns);
     const values = { late: number(late), all: number(all), age };
-    const choices = late ? [all > 1 && t("{late} of {all} stale, up to {age}", values), all > 1 ? t("up to {age} old", values) : t("{age} old", values), `≤ ${age}`, age, age.replace(" ", "")] : [devicesText(all), number(all)];
-    const look = { size: (late && width > 90 ? 13 : 11) * scale, weight: late && width > 60 ? 700 : 450, colour: late ? this.theme.ink : this.theme.ink3, align: "center" };
+    const missing = isSwamped(site.fields) ? all - sum(this.fleet.at.get(site.id), connectedOf) : 0;
+    const isTroubled = late > 0 || missing > 0;
+    const choices = missing > 0 ? [t("{count} of {all} not connected", { count: number(missing), all: number(all) })] : late ? [all > 1 && t("{late} of {all} stale, up to {age}", values), all > 1 ? t("up to {age} old", values) : t("{age} old", values), `≤ ${age}`, age, age.replace(" ", "")] : [devicesText(all), number(all)];
+    const look = { size: (isTroubled && width > 90 ? 13 : 11) * scale, weight: isTroubled && width > 60 ? 700 : 450, colour: isTroubled ? this.theme.ink : this.theme.ink3, align: "center" };
     const label = choices.find((text) => text && widthOf(pen, text, look.size, look.weight) <= width - 2);
     if (label) pen.text(x + width / 2, y + height - grid.caption / 2, label, look);
   }

@@ -3,7 +3,7 @@
 import { enlarged, fitText, roundRect, textWidth } from "../../lib/canvas.js";
 import { brief, number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { isFull } from "./fleet.js";
+import { isFull, isSwamped } from "./fleet.js";
 import { cross } from "../../marks/badge.js";
 import { connectQueueText, notesOf, spoolText } from "./format.js";
 import { badges, condition, isGone } from "../../marks/node.js";
@@ -39,11 +39,12 @@ export function drawCard(pen, box, view, scale) {
 
 function body({ context, theme }, { x, y, width, height }, { node, ills, selected, hovered }) {
   const down = isGone(node);
-  const line = Math.min(width / 6, selected ? 3 : ills.length ? 2.5 : hovered ? 2 : 1.25);
+  const trouble = node.role === "site" && isFull(node.fields) ? theme.failed : (ills.length > 0 || isSwamped(node.fields)) && theme.unknown;
+  const line = Math.min(width / 6, selected ? 3 : trouble ? 2.5 : hovered ? 2 : 1.25);
   roundRect(context, x + line / 2, y + line / 2, width - line, height - line, Math.min(9, width / 5));
   context.fillStyle = down ? theme.stoppedSoft : theme.raised;
   context.fill();
-  context.strokeStyle = selected ? theme.focus : down ? theme.stopped : ills.length ? theme.unknown : node.role === "site" && !hovered ? theme.line2 : theme.ink3;
+  context.strokeStyle = selected ? theme.focus : down ? theme.stopped : trouble || (node.role === "site" && !hovered ? theme.line2 : theme.ink3);
   context.lineWidth = line;
   context.setLineDash(down ? [5, 3] : []);
   context.stroke();
@@ -63,7 +64,8 @@ function wide(pen, { x, y, width, height }, { node, ills }) {
   if (height >= (isSite ? 70 : 36)) lines.unshift({ left, right, y: foot });
   const ill = ills.length ? [{ text: condition(node, ills), short: "", tone: isGone(node) ? "" : "warn" }] : [];
   if (isSite && !isGone(node)) spoolBar(pen, { x: left, y: (height >= 70 ? y + height / 2 : foot) - 9, width: right - left, height: 18 }, node.fields);
-  const notes = isGone(node) ? [] : notesOf(node);
+  const overload = isSwamped(node.fields) ? [{ text: t("overloaded"), short: "", tone: "warn" }] : [];
+  const notes = isGone(node) ? [] : [...overload, ...notesOf(node)];
   flow(pen, lines, [...notes.filter(({ tone }) => tone), ...ill, ...notes.filter(({ tone }) => !tone)]);
 }
 
@@ -151,8 +153,9 @@ export function drawSpill({ context, theme }, { x, y, width, height }, phase, sc
 /** A broker's queued CONNECTs as dots in `area`, with their count below. The dots shrink to fit, down to a minimum size. */
 export function drawConnectQueue(pen, { x, y, width, height }, count, scale) {
   const { theme } = pen;
-  const size = (height > 60 ? 16 : 14) * scale;
-  const words = [connectQueueText(count), brief(count)].find((text) => widthOf(pen, text, size, 700) <= width) ?? "";
+  const large = (height > 60 ? 16 : 14) * scale;
+  const labels = [[connectQueueText(count), large], [connectQueueText(count), 13 * scale], [t("{count} queued", { count: number(count) }), large], [brief(count), large]];
+  const [words, size] = labels.find((label) => widthOf(pen, ...label, 700) <= width) ?? ["", large];
   const room = height - (words ? size + 4 : 0);
   const pitch = Math.floor(Math.max(MIN_DOT_PITCH, Math.min(Math.sqrt((width * Math.max(0, room)) / count), MAX_DOT_PITCH * scale, width / 2)));
   const columns = Math.max(1, Math.floor(width / pitch));

@@ -7,12 +7,10 @@ import { ageText, waveText } from "./format.js";
 import { isGone } from "../../marks/node.js";
 import { AWAITED, agesOf, boundsOf, sizeOf } from "./ages.js";
 import { clusterFrame } from "../../trace/cluster.js";
-import { fleetOf, isCut, isFull, sum, total, uplinkOf, valuesOf } from "./fleet.js";
+import { fleetOf, isCut, isFull, isSwamped, sum, total, uplinkOf, valuesOf } from "./fleet.js";
 import { sampled, windowOf } from "../../trace/progress.js";
 
 const MAX_NAMED = 3;
-/** Shorter queues also occur in a healthy system. */
-const LONG_CONNECT_QUEUE = 10;
 const BACKLOG_FROM = 50;
 
 const degraded = (fact) => finding(DEGRADED, fact);
@@ -35,8 +33,9 @@ export function findings({ frame, run, store, service, faults }) {
   const { rollout } = fleet.cloud.fields; // a device that installs an update goes offline and misses a reading
   const restarting = rollout && !["done", "halted"].includes(rollout.phase) && !faults.length && ages.oldest_ns < 2 * boundsOf(run)[0];
   const heal = faults.find(({ kind }) => kind === "cut")?.remedy;
+  const symptoms = connectQueues(fleet) ? [connectQueues, disconnected, staleness, spools] : [staleness, spools, disconnected]; // in a reconnect storm, stale data is only a consequence
   return [
-    ...find(outage, rolloutFinding, losses), ...service, ...(restarting ? find(value, connectQueues) : find(value, staleness, connectQueues, spools, disconnected, wills)),
+    ...find(outage, rolloutFinding, losses), ...service, ...(restarting ? find(value, connectQueues) : find(value, ...symptoms, wills)),
     uplink ? cause(uplink, heal) : heal && cutWords(frame) && cause(t("there is a network partition"), heal),
     ...faults.filter(({ kind }) => kind !== "cut"), ...find(freshness, duplicates),
   ];
@@ -77,8 +76,8 @@ function losses({ sites, region }, { gauges, store, run, t_ns }) {
 }
 
 function connectQueues({ sites, region }) {
-  const brokers = [...sites, region].filter((node) => !isGone(node) && node.fields.knocking >= LONG_CONNECT_QUEUE);
-  return brokers.length > 0 && degraded(t("{count} CONNECTs are queued at {nodes}", { count: number(total(brokers, "knocking")), nodes: named(brokers) }));
+  const brokers = [...sites, region].filter((node) => !isGone(node) && isSwamped(node.fields));
+  return brokers.length > 0 && degraded(t("{count} connection requests are queued at {nodes}", { count: number(total(brokers, "knocking")), nodes: named(brokers) }));
 }
 
 /** A clause, or false. */

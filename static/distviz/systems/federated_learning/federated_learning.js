@@ -4,7 +4,7 @@ import { enlarged } from "../../lib/canvas.js";
 import { number, percent, three } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { arrangeFederation, federationWay } from "./layout.js";
-import { drawClient, drawPrivacy, drawProgress, drawServer, drawTraffic } from "./marks.js";
+import { clientLegend, drawClient, drawPrivacy, drawProgress, drawServer, drawTraffic } from "./marks.js";
 import { clientState, datasetText, roundShown, serverState, trafficText } from "./format.js";
 import { drawDirections, drawLabels, drawRounds } from "./learning_charts.js";
 import { disc } from "../../marks/letter.js";
@@ -45,8 +45,12 @@ class Updates extends Couriers {
 export class Picture extends Cards {
   couriers = new Updates();
 
-  legendLines(width) {
-    return width < 560 ? 2 : 1;
+  legendLines(width, height) {
+    return width < 560 && height >= 400 ? 3 : width < 560 || height >= 400 ? 2 : 1;
+  }
+
+  legend() {
+    return clientLegend(this.federation.clients, this.boxes.find((_, place) => place !== this.plan.server));
   }
 
   place(nodes) {

@@ -1,7 +1,7 @@
 // Labels for the nodes of federated learning.
 
 import { number, percent, three } from "../../lib/format.js";
-import { t } from "../../lib/text.js";
+import { t, tn } from "../../lib/text.js";
 import { mainDigits } from "./federation.js";
 
 /** See `activityOf` in federation.js. */
@@ -20,11 +20,12 @@ export function clientState({ activity, poisoning }) {
 
 /** The size and the labels of a client's data set. */
 export function datasetText({ labels = [] }) {
-  const count = number(labels.reduce((sum, examples) => sum + examples, 0));
+  const all = labels.reduce((sum, examples) => sum + examples, 0);
+  const count = number(all);
   const main = mainDigits(labels);
   const digits = (main.length ? main : labels.flatMap((held, digit) => (held ? [digit] : []))).join(t(", "));
-  if (main.length) return t("{count} examples, mostly {digits}", { count, digits });
-  return labels.every(Boolean) ? t("{count} examples covering all digits", { count }) : t("{count} examples of {digits}", { count, digits });
+  if (main.length) return tn("{count} example, of {digits}", "{count} examples, mostly {digits}", all, { count, digits });
+  return labels.every(Boolean) ? t("{count} examples covering all digits", { count }) : tn("{count} example of {digits}", "{count} examples of {digits}", all, { count, digits });
 }
 
 /** An update's norm, direction and weight in the aggregate. */

@@ -10,6 +10,7 @@ import { bars, cross } from "../../marks/badge.js";
 import { caption, fits } from "./caption.js";
 import { activityWord, privacyText, roundShown, serverState, trafficText } from "./format.js";
 import { digitColour, drawArrow, updateColour } from "./learning_charts.js";
+import { markEntry, shortNameEntry } from "../../marks/legend_entries.js";
 import { badges } from "../../marks/node.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { shortId } from "../../marks/value.js";
@@ -207,4 +208,20 @@ export function drawPrivacy(context, { x, y, width, height }, { epsilon = 0, pha
   const pen = new CanvasPen(context, theme);
   pen.rect(x, y + height - 13, width, 10, theme.line, 1, 5);
   return pen.rect(x, y + height - 13, width * Math.min(1, epsilon / privacy.budget), 10, colour, 1, 5);
+}
+
+/** The legend entries (marks/legend_entries.js) of the clients' cards. `box`: that of a client. */
+export function clientLegend(clients, { width, height, scale = 1 }) {
+  const { head, foot } = partsOf({ width: width / scale, height: height / scale });
+  const stamp = (state, words, tone) => ({ key: state, words, draw: (context, x, y, theme) => drawStamp(context, { x: x - 7, y: y - 6.3, width: 14, height: 14 }, state, theme[tone], theme) });
+  const some = (activity) => clients.some((client) => client.activity === activity);
+  const stamps = foot ? [] : [clients.some(({ poisoning }) => poisoning) && stamp("poisoning", t("poisoning"), "failed"), ...["late", "dropped"].filter(some).map((state) => stamp(state, activityWord(state), "unknown"))];
+  return [
+    ...stamps,
+    { key: "examples", words: t("examples by digit"), draw: (context, x, y, theme) => drawHistogram(context, { x: x - 6, y: y - 6, width: 13, height: 12 }, [3, 5, 2, 4, 5, 3, 2, 4, 3, 5], theme) },
+    head > 0 && shortNameEntry(clients[0].node),
+    head > 0 && { key: "update", words: t("direction of the update"), draw: (context, x, y, theme) => drawArrow(new CanvasPen(context, theme), [x - 6, y], [12, 0], theme.ok, 1.5, {}) },
+    foot > 0 && { key: "answered", words: t("update delivered"), draw: (context, x, y, theme) => drawActivity(context, { x: x - 6, y: y - 6, width: 12, height: 16 }, "answered", theme.ok, theme) },
+    clients.some(({ held }) => held.pace > 1) && markEntry("slow"),
+  ];
 }

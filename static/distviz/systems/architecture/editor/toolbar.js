@@ -36,9 +36,14 @@ export function Toolbar({ editor, legend, children }) {
 function Legend({ attack }) {
   const mark = (shape) => html`<svg viewBox="0 0 24 12" aria-hidden="true">${shape}</svg>`;
   const arrow = (tone, text) => html`<span class=${tone}>${mark(html`<path d="M2 3h12v6H2z" opacity=".35" /><path d="M13 0l10 6-10 6z" />`)}${text}</span>`;
-  return html`<p class="diagram-legend">
+  const dot = (tone, shape, text) => html`<span class=${`dot ${tone}`}><svg viewBox="0 0 12 12" aria-hidden="true">${shape}</svg>${text}</span>`;
+  const disc = html`<circle cx="6" cy="6" r="3.5" />`;
+  return html`<div class="diagram-legend"><p>
     <span class="ok">${mark(html`<path d="M0 5.5L24 1v10L0 6.5z" opacity=".35" />`)}${t("width: req/s")}</span>
     <span>${t("errors:")}</span>${arrow("ok", `< ${percent(0.01)}`)}${arrow("unknown", `1–${percent(0.1)}`)}${arrow("failed", `> ${percent(0.1)}`)}
+  </p><p>
+    ${dot("ok", disc, t("succeeded"))}${dot("failed", disc, t("failed"))}${dot("unknown hollow", html`<path d="M6 2l4 4-4 4-4-4z" />`, t("retries"))}
+    ${dot("failed hollow", html`<path d="M3 3l6 6M9 3l-6 6" />`, t("rejected"))}
     ${attack && html`<span class="attack">${mark(html`<path d="M3 2l4 4-4 4M10 2l4 4-4 4M17 2l4 4-4 4" />`)}${t("attack")}</span>`}
-  </p>`;
+  </p></div>`;
 }

@@ -52,6 +52,7 @@ function conditionOf({ reading, instances, bottleneck, threat, error, idle, kind
   if (reading.exhausted) return attack(t("Under attack"));
   if (threat?.type === "byzantine") return attack(t("Byzantine replicas"));
   if (reading.function?.throttled_per_s > 0) return badge("bad", t("Throttled"), SIGNS.bottleneck);
+  if (isUnreachable({ bottleneck })) return badge("bad", t("Unreachable"), SIGNS.down);
   if (bottleneck) return badge("bad", t("Bottleneck"), SIGNS.bottleneck);
   if (reading.stalled && kind !== "attacker" && kind !== "clients") return badge("warn", t("Stalled"), SIGNS.waiting);
   if (count("down")) return badge("warn", t("{count} of {all} down", { count: count("down"), all: instances.length }), SIGNS.down);
@@ -89,8 +90,13 @@ export function queuedOf({ part, reading }) {
   return part.kind === "clients" ? 0 : Math.round((part.kind === "queue" ? reading.backlog : null) ?? reading.queued ?? 0);
 }
 
-export function queuedText(count) {
-  return t("{count} queued", { count: count < 100_000 ? number(count) : short(count) });
+/** Whether calls to the component are lost in the network. They hang at their callers and are in none of its queues. */
+export const isUnreachable = ({ bottleneck }) => bottleneck?.resource === "unreachable";
+
+export function queuedText(card) {
+  const queued = queuedOf(card);
+  const count = queued < 100_000 ? number(queued) : short(queued);
+  return isUnreachable(card) ? t("{count} hanging", { count }) : t("{count} queued", { count });
 }
 
 /** "cores guessed", or "" if nothing is. */

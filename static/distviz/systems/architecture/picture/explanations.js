@@ -4,9 +4,9 @@
 // An explanation is {forms, side: where its panel is best, otherwise(): a last resort that needs no room}.
 
 import { number } from "../../../lib/format.js";
-import { t } from "../../../lib/text.js";
+import { t, tn } from "../../../lib/text.js";
 import { RADIUS, drawGauge } from "./card.js";
-import { queuedOf, queuedText } from "./card_model.js";
+import { isUnreachable, queuedOf, queuedText } from "./card_model.js";
 import { drawCells, drawSwatch, inCells, perCell } from "./cells.js";
 import { durationText, emphasised, known, perSecond, rateText, shareText } from "./figures.js";
 import { SIGNS } from "./icons.js";
@@ -20,7 +20,7 @@ export function explanationsOf(pen, card) {
   const { reading, kind, error, tone } = card;
   if (error) return [errorOf(pen, card)];
   if (kind === "attacker" || tone === "down") return [];
-  if (reading.dead_letters > 0) card.notes.push(note(t("{count} dead letters", { count: number(reading.dead_letters) }), "failed"));
+  if (reading.dead_letters > 0) card.notes.push(note(tn("{count} dead letter", "{count} dead letters", reading.dead_letters, { count: number(reading.dead_letters) }), "failed"));
   const { demand, capacity } = card.bottleneck ?? {};
   return [
     reading.exhausted?.limit > 0 && exhaustedOf(card),
@@ -101,29 +101,31 @@ function demandOf(card) {
 
 function queueOf(card) {
   const queued = queuedOf(card);
-  const otherwise = () => card.notes.push(note(queuedText(queued), queued >= LONG_QUEUE ? "unknown" : "ink2"));
+  const otherwise = () => card.notes.push(note(queuedText(card), queued >= LONG_QUEUE ? "unknown" : "ink2"));
   const forms = [[284, 180], [232, 104], [164, 104], [164, 50]].map(([width, height]) => ({ width, height, style: AMBER, draw: (pen, size) => drawQueue(pen, size, card) }));
-  if (!card.reading.blocked_on && !card.bottleneck) forms.splice(3, 0, { height: 46, draw: (pen, size) => drawShortQueue(pen, size, queued) });
+  if (!card.reading.blocked_on && !card.bottleneck) forms.splice(3, 0, { height: 46, draw: (pen, size) => drawShortQueue(pen, size, card) });
   return { forms: queued >= LONG_QUEUE ? forms.slice(queued < 150 ? 1 : 0) : [], side: "left", otherwise };
 }
 
-function drawShortQueue(pen, size, queued) {
+function drawShortQueue(pen, size, card) {
+  const queued = queuedOf(card);
   drawFooter(pen, size, 0, "unknownSoft");
-  pen.text(queuedText(queued), 12, 17, { size: 13, bold: true, colour: "unknown", width: size.width - 24 });
+  pen.text(queuedText(card), 12, 17, { size: 13, bold: true, colour: "unknown", width: size.width - 24 });
   drawCells(pen, { x: 12, y: 24, width: size.width - 24, height: 14 }, { columns: 23, rows: 2 }, [[Math.ceil(queued / perCell(queued, 46)), { fill: "queued", round: true }]]);
 }
 
 function drawQueue(pen, size, card) {
-  const { queue_limit: limit, wait_ms, rejected } = card.reading;
+  const { queue_limit: limit, wait_ms, rejected } = isUnreachable(card) ? {} : card.reading;
   const queued = queuedOf(card);
   const { width, height } = size;
   const full = limit > 0 && queued >= 0.98 * limit;
   const bound = !(limit > 0) ? [] : full ? [[width > 200 ? `${t("limit {count}", { count: number(limit) })}: ` : "", "ink2"], [t("full"), "failed", true]] : [[t("limit {count}", { count: number(limit) }), "ink2"]];
-  drawRow(pen, size, 23, [[queuedText(queued), "unknown", true]], width > 200 || full ? bound : [], width > 200 ? 17 : 15);
+  drawRow(pen, size, 23, [[queuedText(card), "unknown", true]], width > 200 || full ? bound : [], width > 200 ? 17 : 15);
   const waits = width > 200 ? (time) => t("A new request waits {time}", { time }) : (time) => t("wait {time}", { time });
   if (known(wait_ms)) pen.spans(emphasised(waits, durationText(wait_ms), "ink", "ink2"), 12, 41, { size: 12.5, width: width - 24 });
+  if (isUnreachable(card)) pen.text(t("lost in the network"), 12, 41, { size: 12.5, colour: "ink2", width: width - 24 });
   if (height < 80) return;
-  const top = known(wait_ms) ? 51 : 34;
+  const top = known(wait_ms) || isUnreachable(card) ? 51 : 34;
   const grids = [13, 8.6, 6.5].map((step) => ({ columns: Math.round((width - 24) / step), rows: Math.floor((height - top - 24) / (1.07 * step)) }));
   const grid = grids.find(({ columns, rows }) => columns * rows >= queued) ?? grids.at(-1);
   const each = perCell(queued, grid.columns * grid.rows);

@@ -50,13 +50,19 @@ function drawMedium(pen, pool) {
   pen.spans(emphasised((amount) => t("cost: {amount}/h", { amount }), money(pool.cost_per_h)), 12, 83, { width });
 }
 
+/** Why a function is throttled below its own limit. */
+function throttleText(bottleneck) {
+  return { scaling: t("cannot scale fast enough"), account: t("account limit reached") }[bottleneck?.resource];
+}
+
 function drawLarge(pen, card, pool) {
   const { width } = card.box;
   const { busy, starting, limit, throttled_per_s } = pool;
   const inner = width - 28;
   drawColumns(pen, card, 200, width - 14, 23);
   for (const y of [52, 226]) pen.line([[0, y], [width, y]], { stroke: "line" });
-  pen.text(t("Concurrency"), 14, 73, { size: 13, bold: true, colour: "ink" });
+  const reason = throttled_per_s > 0 && throttleText(card.bottleneck);
+  pen.spans([[t("Concurrency"), "ink", true], ...(reason ? [[`  ${reason}`, "failed", true]] : [])], 14, 73, { size: 13, width: inner - 108, least: 11 });
   const inUse = known(busy) ? busy + starting : null;
   pen.spans(emphasised((count) => t("{count} of limit {limit}", { count, limit: number(limit) }), number(inUse), inUse >= limit ? "failed" : "ink", "ink2"), width - 14, 73, { align: "right", size: 12.5 });
   pen.bar({ x: 14, y: 81, width: inner, height: 8 }, [[busy / limit, "accent"], [starting / limit, "queued"]], { radius: 2 });
