@@ -9,10 +9,12 @@ from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString
 
 from simulator.scenarios.concepts import concepts
+from simulator.scenarios.course import library
 from simulator.scenarios.mentions import pieces
 from simulator.web.concept_links import entry
 
 register = template.Library()
+TAGS_AT_MOST = 5
 
 
 @register.filter
@@ -27,6 +29,14 @@ def concept_tag(tag: str) -> SafeString:
     if tag in concepts():
         return _link(tag, entry(tag)["title"])
     return format_html('<a href="{}?q={}#find">{}</a>', reverse("gallery"), quote(tag, safe=""), tag)
+
+
+@register.filter
+def taught_by(challenge: str) -> list[str]:
+    """The first few concepts, in teaching order, whose pages lead to the challenge with this key."""
+    order = (key for chapter in library.chapters().values() for key in chapter.concepts)
+    keys = (key for key in dict.fromkeys((*order, *library.chapter_keys())) if key in library.chapter_keys())
+    return [key for key in keys if library.page(key).challenge == challenge][:TAGS_AT_MOST]
 
 
 def _link(key: str, text: str) -> SafeString:
