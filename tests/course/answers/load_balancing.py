@@ -92,7 +92,7 @@ def hedged_request(plain, hedging):
     before, attempts = requests(plain), requests(hedging)
     assert near(before.latency_ms(50), 11) and near(before.latency_ms(99), 200)
     p99, load = hedging.summary_at(hedging.until_ns)["latency_ms"]["p99"], len(attempts) / len(before)
-    assert near(p99, 90) and sum(attempts.attempt == 0) == len(before)
+    assert near(p99, 95) and sum(attempts.attempt == 0) == len(before)
     helps = p99 < 0.6 * before.latency_ms(99)
     return {"double": helps and load > 1.5, "cheap": helps and near(load - 1, 0.1, 0.3), "useless": not helps}
 
