@@ -181,7 +181,19 @@ def test_every_partition_and_node_fits_every_box_and_nothing_covers_text(page, s
         assert not [pair for group in (boxes, picture["texts"]) for pair in combinations(group, 2) if overlap(*pair)], size
         wires = [{"left": x - 3, "right": x + 3, "top": y - 3, "bottom": y + 3} for wire in picture["wires"] for x, y in wire["points"]]
         assert not [text for text in picture["texts"] for dot in picture["dots"] + wires if overlap(text, dot)], size
+        assert not [text for text in words(picture) if text.endswith("…")], size
         assert min(text["size"] for text in picture["texts"]) >= 10.95
+
+
+def test_each_lane_of_a_comparison_shows_its_own_log(page, site):
+    lanes = [(f"acks={acks}", {"producers": {"between": None, "acks": acks}}) for acks in ("1", "all", "0")]
+    log = Log(page, site, FakeCluster("log-isolated-leader", lanes), 212)
+    assert all(len(log.drawn(212, size)["panels"][0]["rows"]) == 3 for size in ((480, 180), (366, 180)))
+    page.evaluate("() => import('/tests/front/frame_reader.js').then((reader) => (window.reader = reader))")
+    frame = page.evaluate("() => reader.loaded().then(() => reader.paused(215e9, false))")
+    texts = [[text["text"] for text in lane["canvas"]] for lane in frame["lanes"]]
+    assert all("Leader" in lane for lane in texts)
+    assert [sum(numbers(lane, "# (?:acknowledged records )?lost")) for lane in texts] == [100, 0, 100]
 
 
 def test_controllers_are_small_unless_an_action_targets_one(page, site):

@@ -1,6 +1,6 @@
 // What the clients' history says about a partition: acknowledged records that are lost, and records that were processed again.
 
-import { batchAt } from "./replicas.js";
+import { batchAt, countOf } from "./replicas.js";
 
 export class Deliveries {
   #store;
@@ -70,8 +70,9 @@ export class Deliveries {
   }
 }
 
-/** With acks=0 a producer learns no offsets and never retries, so lost records are gaps in the record numbers of the leader's log. */
-export function missingRecords({ batches, end }) {
+/** With acks=0 a producer learns no offsets and never retries, so lost records are gaps in the record numbers of the leader's log or,
+ *  until the next write, the records that only another of the `copies` has. */
+export function missingRecords({ batches, end }, copies) {
   const sent = new Map(batches.map(({ writer, first, records }) => [writer, first + records]));
-  return Math.max(0, [...sent.values()].reduce((sum, count) => sum + count, 0) - end);
+  return Math.max(0, [...sent.values()].reduce((sum, count) => sum + count, 0) - end, ...copies.map(({ spans }) => countOf(spans, "diverged")));
 }

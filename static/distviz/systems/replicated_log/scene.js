@@ -21,7 +21,7 @@ export function sceneOf({ nodes, index, cut, links, t_ns }, { config, usual, del
     const copies = replicasOf(known, (id) => nodes[index.get(id)]);
     const partition = {
       ...known, copies, head: copies.find(({ role }) => role === "leader"), slowest: [...known.groups].sort((a, b) => b.lag - a.lag)[0],
-      lost: config.producers.acks === "0" ? missingRecords(known) : deliveries.lost(known, t_ns),
+      lost: config.producers.acks === "0" ? missingRecords(known, copies) : deliveries.lost(known, t_ns),
       skipped: skippedIn(known), repeated: deliveries.repeated(known, t_ns),
     };
     const abandoned = known.groups.some(({ readers, members, lag }) => lag > 0 && !readers.length && members.some(({ state }) => state !== "up"));

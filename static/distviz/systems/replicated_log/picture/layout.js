@@ -63,7 +63,7 @@ function stripOf({ controllers, brokers }, { x, y, width }, { wide, large, measu
 function withColumns({ producers, consumers }, body) {
   const roomy = body.width >= 860;
   const left = producers.length ? (roomy ? 142 : 118) : 0;
-  const right = consumers.length ? (roomy ? 176 : 124) : 0;
+  const right = consumers.length ? (roomy ? 188 : 124) : 0;
   const gutter = roomy ? 34 : 20;
   const area = { ...body, x: body.x + left + (left && gutter), width: body.width - left - right - (left && gutter) - (right && gutter) };
   const column = { ...body, x: body.x + body.width - right, width: right };
@@ -86,7 +86,7 @@ function withHeaps(boxes, consumers, column) {
   const extra = Math.min(170, (column.y + column.height - boxes.at(-1).y - boxes.at(-1).height) / lagging);
   let shift = 0;
   return boxes.map((box, nth) => {
-    const heap = consumers[nth].lagging && extra >= 40 ? extra : 0;
+    const heap = consumers[nth].lagging && extra >= 64 ? extra : 0;
     shift += heap;
     return { ...box, y: box.y + shift - heap, height: box.height + heap, heap };
   });
@@ -95,7 +95,7 @@ function withHeaps(boxes, consumers, column) {
 function withClientStrip({ producers, consumers }, body) {
   const count = producers.length + consumers.length;
   const rows = Math.min(count > 12 ? 4 : 2, Math.ceil((count * 82) / body.width));
-  const down = count > 12 ? 10 : body.height >= 330 ? 48 : rows > 1 ? 20 : 33;
+  const down = count > 12 ? 10 : body.height >= 330 ? 48 : rows > 1 || body.height < 150 ? 20 : 33;
   const columns = Math.ceil(count / rows);
   const across = (body.width + 3) / columns;
   const top = body.y + body.height - rows * down;

@@ -43,9 +43,9 @@ const marks = () => [
   { draw: (brush, x, y) => cutChip(brush.context, x + 5.5, y, 6, brush.theme), text: t("link down"), when: "cut" },
 ];
 
-/** {items: [{draw, text, x, y, width}] relative to its top left corner, height}. `roomy`: whether the longer texts are used.
- *  `unnamed`: the controllers have no space for their status. `tiled`: partitions have no space for theirs. */
-export function legendOf(brush, { partitions, consumers, brokers, producers, controllers, config, cut, links }, width, { roomy, unnamed, tiled }) {
+/** {items: [{draw, text, x, y, width}] relative to its top left corner, height, inset}. `roomy`: whether the longer texts are used.
+ *  `unnamed`: the controllers have no space for their status. `tiled`: partitions have no space for theirs. `lines`: at most. */
+export function legendOf(brush, { partitions, consumers, brokers, producers, controllers, config, cut, links }, width, { roomy, unnamed, tiled, lines }) {
   const nodes = [controllers, brokers, producers, consumers].flat().map(({ node }) => node);
   const present = new Set(partitions.flatMap(({ copies }) => copies.flatMap((copy) => [copy.role, ...copy.spans.map(({ kind }) => kind)])));
   for (const { problems, lagging } of tiled ? partitions : []) present.add(problems[0]?.tone ?? (lagging && "bad"));
@@ -64,11 +64,11 @@ export function legendOf(brush, { partitions, consumers, brokers, producers, con
     x += extent + (roomy ? 16 : 8);
     return { ...item, x: x - extent - (roomy ? 16 : 8), y };
   });
-  return { items, height: y + LINE / 2 + (roomy ? 12 : 6) };
+  const kept = items.filter((item) => item.y < lines * LINE);
+  return { items: kept, height: (kept.length && kept.at(-1).y + LINE / 2) + (roomy ? 12 : 6), inset: roomy ? 7 : 3.5 };
 }
 
-export function drawLegend(brush, { items, height }, left, top) {
-  const inset = (height - items.at(-1).y - LINE / 2) * 0.6;
+export function drawLegend(brush, { items, inset }, left, top) {
   for (const { draw, text, x, y, width } of items) {
     draw(brush, left + x, top + inset + y);
     brush.label(left + x + width + 4, top + inset + y, text);

@@ -48,15 +48,15 @@ function drawLines(brush, box, { node, status, tone, lines, lag, lagging }) {
   const room = box.width - 2 * pad;
   const lagLine = lag !== undefined && { text: lagText(lag), tone: lagging ? "bad" : "strong" };
   const statusLine = status && { text: status, tone };
-  const beside = box.width >= 165 && (lagLine || statusLine);
+  const beside = [lagLine || statusLine].find((line) => line && brush.width(node.id, 13, 700) + brush.width(line.text, 12, 600) + 6 <= room);
   const rest = [statusLine, lagLine, ...lines].filter((line) => line && line !== beside);
   const step = box.height >= 66 ? 16 : 14;
   const most = Math.floor((box.height - 2) / step) - 1;
   const shown = rest.filter(({ minor }) => !minor || rest.length <= most).slice(0, most);
   const top = box.y + box.height / 2 - (shown.length * step) / 2;
-  const named = brush.label(box.x + pad, top, [node.id, String(numberOf(node.id))], { size: box.width >= 110 ? 13 : 11, weight: 700, room, colour: brush.theme.ink });
+  brush.label(box.x + pad, top, [node.id, String(numberOf(node.id))], { size: box.width >= 110 ? 13 : 11, weight: 700, room, colour: brush.theme.ink });
   const style = (line) => ({ colour: brush.ink(line.tone), weight: line.tone ? 600 : 400 });
-  if (beside) brush.label(box.x + box.width - pad, top, beside.text, { ...style(beside), size: 12, align: "right", room: room - named - 4 });
+  if (beside) brush.label(box.x + box.width - pad, top, beside.text, { ...style(beside), size: 12, align: "right" });
   shown.forEach((line, nth) => brush.label(box.x + pad, top + (nth + 1) * step, [line.text, line.brief], { ...style(line), room }));
 }
 
@@ -64,7 +64,7 @@ function drawLines(brush, box, { node, status, tone, lines, lag, lagging }) {
 function drawHeap(brush, { x, y, width, height }, lag) {
   const { failed } = brush.theme;
   const across = Math.floor((width - 14) / DOT);
-  const rows = Math.min(across, Math.floor((height - 24) / (DOT * 0.87)));
+  const rows = Math.min(across, Math.floor((height - 46) / (DOT * 0.87)));
   const capacity = rows * across - (rows * (rows - 1)) / 2;
   let unit = 1;
   for (let step = 0; lag / unit > capacity; step += 1) unit *= [2, 2.5, 2][step % 3];
@@ -77,7 +77,8 @@ function drawHeap(brush, { x, y, width, height }, lag) {
     for (let nth = 0; nth < count; nth += 1) brush.ring(first + nth * DOT, y + height - 2 - row * DOT * 0.87, DOT * 0.43, null, 0, failed);
     left -= count;
   }
-  brush.label(x + width / 2, y + 13, [t("unread records, {count} per dot", { count: number(unit) }), t("{count} per dot", { count: number(unit) })], { align: "center", room: width - 8, colour: failed });
+  brush.label(x + width / 2, y + 18, number(lag), { align: "center", size: 20, weight: 700, room: width - 8, colour: failed });
+  brush.label(x + width / 2, y + 37, [t("unread records, {count} per dot", { count: number(unit) }), t("{count} per dot", { count: number(unit) })], { align: "center", room: width - 8, colour: failed });
 }
 
 export function drawHeadings(brush, { producers, consumers, groups, config }, { labels, headings, body, area, boxes, panels }) {

@@ -6,7 +6,7 @@ import { cross } from "../../../marks/badge.js";
 import { axisOf } from "./axis.js";
 import { drawLog } from "./records.js";
 
-export const roleNames = () => ({ leader: t("Leader"), isr: t("ISR"), elr: t("ELR"), out: t("Out of sync") });
+export const roleNames = () => ({ leader: t("Leader"), isr: "ISR", elr: "ELR", out: t("Out of sync") });
 export const lagText = (lag) => t("lag {count}", { count: number(lag) });
 
 /** `panel`: see layout.js. `statuses`: node id -> its card in the scene. `marked(id)`: the colour of a node's outline, if it has one. */
@@ -19,7 +19,7 @@ export function drawPanel(brush, panel, statuses, marked) {
   const narrow = box.width < 480;
   const columns = narrow ? { name: 59, role: 70 } : { name: 70, role: 84 };
   const left = rows[0].x + columns.name + columns.role + 5;
-  const axis = axisOf(partition, left, rows[0].x + rows[0].width - left - 2, Math.max(19, Math.min(narrow ? 20 : 32, sizes.row - 1)));
+  const axis = axisOf(partition, left, rows[0].x + rows[0].width - left - 4, Math.max(19, Math.min(narrow ? 20 : 32, sizes.row - 1)));
   partition.copies.forEach((copy, nth) => {
     drawReplica(brush, rows[nth], copy, columns, statuses.get(copy.node.id));
     drawRecords(brush, axis, rows[nth], copy, partition, nth === 0 || copy.role === "leader");
@@ -96,11 +96,11 @@ function drawRecords(brush, axis, row, copy, { mark, end, head, problems }, labe
   const [from, line, to] = [copy.end, Math.max(copy.end, mark), end].map((offset) => axis.at(offset));
   const gaps = [[from, Math.min(line, axis.historyEnd)], [Math.max(from, axis.cells), line], [Math.max(line, axis.cells), to]];
   const [left, right] = gaps.sort((a, b) => b[1] - b[0] - (a[1] - a[0]))[0];
-  if (!head || copy.end >= end || right - left < 60) return;
+  if (copy.end >= end || right - left < 60) return;
   const count = number(end - copy.end);
   const tone = copy.role === "isr" && !problems.some(({ blocker }) => blocker === copy) ? "" : "warn";
   brush.box({ ...band, x: left + 3, width: right - left - 6 }, { fill: brush.tint(tone, null), radius: 3 });
-  brush.label((left + right) / 2, y, [t("{count} behind the leader", { count }), t("{count} behind", { count })], { align: "center", room: right - left - 8, whole: true, weight: tone ? 600 : 400, colour: brush.ink(tone) });
+  brush.label((left + right) / 2, y, [head && t("{count} behind the leader", { count }), t("{count} behind", { count })], { align: "center", room: right - left - 8, whole: true, weight: tone ? 600 : 400, colour: brush.ink(tone) });
 }
 
 /** The high watermark is labelled beside its line; the other labels take what space is left. */
@@ -133,14 +133,14 @@ function drawProgress(brush, axis, { x: least, y, height }, { slowest, groups, m
     committed !== undefined && { x: axis.at(committed), filled: true, texts: [t("committed offset {offset}", { offset: number(committed) }), t("committed {offset}", { offset: number(committed) })] },
   ].filter(Boolean);
   for (const marker of markers) brush.marker(marker.x, top, marker.filled, colour);
-  if (!markers.length) return;
-  const [first, last] = [Math.min(...markers.map(({ x }) => x)) - 10, Math.max(...markers.map(({ x }) => x)) + 10];
-  let left = first;
-  for (const { x, filled, texts } of markers) {
+  markers.sort((a, b) => b.x - a.x);
+  let left = (markers.at(-1)?.x ?? axis.left) - 10;
+  markers.forEach(({ x, texts }, nth) => {
     const width = brush.width(texts[0]);
-    if (!filled && last + width <= axis.right && x + 10 === last) brush.label(last, top + 6, texts, { colour });
-    else if (!filled && last - first - 40 >= width && x + 10 === last) brush.label(x - 10, top + 6, texts, { colour, align: "right" });
+    const beside = nth === 0 && (markers.length > 1 || !markers[0].filled); // the marker on the right has its label next to it if it fits
+    if (beside && x + 10 + width <= axis.right) brush.label(x + 10, top + 6, texts, { colour });
+    else if (beside && x - left - 30 >= width) brush.label(x - 10, top + 6, texts, { colour, align: "right" });
     else left -= brush.label(left, top + 6, texts, { colour, align: "right", room: left - least, whole: true }) + 10;
-  }
+  });
   if (groups.length > 1) brush.label(least + 3, top + 6, slowest.group, { room: left - least - 3, whole: true, weight: 600 });
 }

@@ -92,17 +92,20 @@ export class Picture {
     this.wires.draw(this.#cleared(1).context, scene, [link, hovered].filter((name) => name?.includes("->")), theme);
   }
 
-  /** The legend takes the height it needs, and the layout the rest. */
+  /** The legend takes the height it needs, and the layout the rest, unless that leaves no space for a log. */
   #arrange(brush, run, chosen) {
     const { scene } = this;
     const [width, height] = [this.width / this.zoom, (this.height - (this.#thinned ? THINNED_NOTE : 0)) / this.zoom];
     const options = { roomy: width >= 860 && height >= 370, unnamed: width / (scene.controllers.length + scene.brokers.length) < 145 };
-    const arranged = (tiled) => {
-      const legend = legendOf(brush, scene, width - (isWide(width) ? 20 : 12), { ...options, tiled });
+    const arranged = (tiled, lines) => {
+      const legend = legendOf(brush, scene, width - (isWide(width) ? 20 : 12), { ...options, tiled, lines });
       return { legend, layout: layoutOf(scene, width, height - legend.height, { quorum: targetsControllers(run), chosen, measure: (role) => brush.width(roleTitle(role)) }) };
     };
-    const plain = arranged(false);
-    return plain.layout.panels.some(({ tile, box }) => tile && box.width < 140) ? arranged(true) : plain;
+    const plain = arranged(false, Infinity);
+    const tiled = plain.layout.panels.some(({ tile, box }) => tile && box.width < 140);
+    const hasLog = ({ layout }) => layout.panels.some(({ rows }) => rows);
+    const full = tiled ? arranged(true, Infinity) : plain;
+    return hasLog(full) ? full : [2, 1, 0].map((lines) => arranged(tiled, lines)).find(hasLog) ?? full;
   }
 
   /** [node id, box] of the nodes and of the replicas' rows. */
