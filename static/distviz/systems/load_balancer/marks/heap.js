@@ -17,7 +17,7 @@ export function smallestUnit(fits) {
 
 /** The heap of `count` requests within `width` x `height`: {dots, unit: requests per dot, base: dots in the lowest row, pitch, height}. */
 export function heapOf(count, width, height) {
-  const largest = Math.max(7, Math.min(LARGEST, width / 22));
+  const largest = Math.max(7, Math.min(LARGEST, width / 16));
   const shape = (dots, pitch) => {
     const rows = Math.max(1, Math.floor((height - pitch) / (pitch * ROW)) + 1);
     const holds = (base, high = Math.min(rows, base)) => high * (base - (high - 1) / 2);
