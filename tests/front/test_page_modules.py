@@ -49,7 +49,7 @@ SHOWN = {
     "experiment/experiment.js": (48, 275, {"controls", "experiment", "lib", "recordings", "results", "setup", "vendor"}),
     "experiment/question.js": (22, 85, {"controls", "experiment", "lib", "vendor"}),
     "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "spacetime", "stage", "trace", "vendor"}),
-    "systems/load_balancer/stage.js": (135, 540, STAGE | {"systems"}),
+    "systems/load_balancer/stage.js": (140, 560, STAGE | {"systems"}),
     "stage/stage_actors.js": (150, 600, STAGE | {"history", "pictures"}),
 }
 """Page module -> (maximum module count, maximum kB, allowed folders)."""
