@@ -29,8 +29,8 @@ export function drawFlow(pen, layout, state) {
 function drawHeadings(pen, { columns, headingY }, { combiner }) {
   const map = combiner ? [t("Map and combine"), t("Map")] : [t("Map, no combiner"), t("Map")];
   const titles = {
-    input: [t("Input splits")], map: columns.input ? map : [...map.map((title) => `${t("Input")} → ${title}`), t("Map")], shuffle: [t("Shuffle")],
-    reduce: columns.output ? [t("Reduce: values by key"), t("Reduce")] : [`${t("Reduce")} → ${t("Output")}`, t("Reduce")], output: [t("Output files")],
+    input: [t("Input splits")], map: columns.input ? map : [...map.map((title) => t("Input → {step}", { step: title })), t("Map")], shuffle: [t("Shuffle")],
+    reduce: columns.output ? [t("Reduce: values by key"), t("Reduce")] : [t("Reduce → Output"), t("Reduce")], output: [t("Output files")],
   };
   for (const [name, column] of Object.entries(columns)) {
     if (!column) continue;
@@ -128,7 +128,7 @@ function drawOutput(pen, box, { part, output }, job) {
   if (box.height < TEXT_FROM) return void pen.rect(box.x, box.y, box.width, box.height, !output ? theme.sunken : output.errors ? theme.failed : colour, 0.8, 2);
   const name = t("file {number}", { number: part });
   drawCard(pen, box, !output ? "idle" : output.errors ? "bad" : "done", colour);
-  if (!output) return void drawTitled(pen, linesIn(box), { name, colour: theme.ink3, status: [t("not written yet"), t("pending")], rows: [], all: 0 });
+  if (!output) return void drawTitled(pen, linesIn(box), { name, colour: theme.ink3, status: [t("not written yet"), t("empty")], rows: [], all: 0 });
   const rows = output.rows.map((row) => {
     const [value, error] = [row.value === null ? "–" : valueText(job, row.value, 4), errorText(job, row)];
     const short = row.value === null ? "–" : valueText(job, row.value, 1);

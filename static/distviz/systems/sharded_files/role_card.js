@@ -31,7 +31,7 @@ function line(tone, ...texts) {
 
 function clientLines({ doing, done }) {
   const [verb, file] = (doing ?? "").split(" ");
-  const verbs = { create: t("creating"), write: t("writing"), append: t("appending to"), read: t("reading"), delete: t("deleting") };
+  const verbs = { create: t("creating"), write: t("writing to"), append: t("appending to"), read: t("reading"), delete: t("deleting") };
   const action = verbs[verb] ?? verb;
   return [
     doing ? line("", t("{action} file {file}", { action, file }), `${action} ${file}`, t("busy")) : line("", t("idle")),
