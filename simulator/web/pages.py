@@ -37,7 +37,7 @@ stage.html          GET /runs/<uuid>/?t=4.21     one lane        (also without t
                  "system": SYSTEM, "system_module": its own module in the browser (see system_modules.py) | null,
                  "t_ns": int | null, "scenario": CARD | null, "beats": [BEAT, ...], "first": [SEGMENT | null, ...] (by lane),
                  "trial": what a comparison begins with, see runs/comparison_lanes.py | null,
-                 "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see concept_links.py,
+                 "challenge": what the run was begun for, see challenges/presentation.py | null, "concepts": see runs/gallery/concept_links.py,
                  and for a built-in scenario "story_of", "next" and "concept": see course/next_step.py}
 
 compare_new.html    GET /compare/new/?scenario=<key> or ?recording=<key> (then page_data.document is given)   the script posts to /api/comparisons/
@@ -111,6 +111,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from simulator.runs import Mistake, access, service
+from simulator.runs.gallery.concept_links import with_concepts
 from simulator.runs.runs.reworded import reworded_sentences
 from simulator.runs.models import UNFINISHED, Comparison, Experiment, Recording, Run, Scenario
 from simulator.runs.owners.owner_keys import LOCAL
@@ -120,7 +121,6 @@ from simulator.runs.told import in_language, told_each
 from simulator.web import home, lookup, custom_systems, shown
 from simulator.web.catalogue import choices
 from simulator.web.challenges.presentation import attempt_json
-from simulator.web.concept_links import with_concepts
 from simulator.web.context import describe
 from simulator.web.course import next_step
 from simulator.web.experiments import presentation as experiment_presentation

@@ -37,3 +37,15 @@ def test_results_list_applicable_and_violated_invariants_or_all_by_default(page,
         fake.open(page, site)
         page.get_by_role("tab", name="Results").click()
         expect(page.locator(".verdict .promise")).to_have_text([re.compile(re.escape(check["sentence"])) for check in listed])
+
+
+@pytest.mark.proof
+def test_results_explain_a_stable_run_with_a_saturated_component(page, site):
+    fake = FakeCluster("architecture-hotel-search")
+    (summary,) = (run["summary"] for run in fake.runs.values())
+    for saturated in (False, True):
+        summary.update(served=True, stable=True, bottleneck_details={"saturated": saturated, "utilisation": 1.0 if saturated else 0.4})
+        fake.open(page, site)
+        page.get_by_role("tab", name="Results").click()
+        expect(page.locator(".results-bottleneck")).to_be_visible()
+        assert ("Stable only means" in page.locator(".results-bottleneck").inner_text()) is saturated

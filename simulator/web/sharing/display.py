@@ -5,10 +5,10 @@ from typing import Any
 
 from simulator.runs import service
 from simulator.runs.access import Who
+from simulator.runs.gallery.concept_links import with_concepts
 from simulator.runs.models import Comparison, Run
 from simulator.runs.runs.reworded import reworded_sentences
 from simulator.web import shown
-from simulator.web.concept_links import with_concepts
 from simulator.web.context import STRANGER
 from simulator.web.runs.beats import stage_beats
 from simulator.web.system_modules import system_module

@@ -8,10 +8,7 @@ from django.urls import reverse
 from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString
 
-from simulator.scenarios.concepts import concepts
-from simulator.scenarios.course import library
-from simulator.scenarios.mentions import pieces
-from simulator.web.concept_links import entry
+from simulator.runs.gallery.concept_links import entry, is_concept, leading_to, pieces
 
 register = template.Library()
 TAGS_AT_MOST = 5
@@ -26,7 +23,7 @@ def link_terms(text: str, tags: Collection[str] = ()) -> SafeString:
 @register.simple_tag
 def concept_tag(tag: str) -> SafeString:
     """A scenario's tag as a link: to the concept's page, or for any other word to the search."""
-    if tag in concepts():
+    if is_concept(tag):
         return _link(tag, entry(tag)["title"])
     return format_html('<a href="{}?q={}#find">{}</a>', reverse("gallery"), quote(tag, safe=""), tag)
 
@@ -34,9 +31,7 @@ def concept_tag(tag: str) -> SafeString:
 @register.filter
 def taught_by(challenge: str) -> list[str]:
     """The first few concepts, in teaching order, whose pages lead to the challenge with this key."""
-    order = (key for chapter in library.chapters().values() for key in chapter.concepts)
-    keys = (key for key in dict.fromkeys((*order, *library.chapter_keys())) if key in library.chapter_keys())
-    return [key for key in keys if library.page(key).challenge == challenge][:TAGS_AT_MOST]
+    return leading_to(challenge)[:TAGS_AT_MOST]
 
 
 def _link(key: str, text: str) -> SafeString:
