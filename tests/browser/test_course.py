@@ -1,0 +1,153 @@
+"""The course as a learner uses it, on a server and as a static site."""
+
+import re
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from threading import Thread
+
+import pytest
+from playwright.sync_api import expect
+
+from simulator.scenarios.course import library
+from simulator.scenarios.library import builtin
+from simulator.web.course.site import Site
+from tests.browser.test_accessibility import barriers
+
+pytestmark = pytest.mark.proof
+
+CONCEPT = "leader-election"
+PAINTED = """() => [...document.querySelectorAll('.live-lanes .lane')].every((lane) => [...lane.querySelectorAll('canvas')].some(
+  (canvas) => canvas.width && new Set(new Uint32Array(canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.buffer))
+    .size > 20))"""
+
+
+def first_of_each_system():
+    return {builtin()[library.page(key).question.scenario].system: key for key in reversed(library.chapter_keys())}
+
+
+def open_concept(page, address):
+    page.goto(address)
+    page.locator(".live-transport:not([inert])").wait_for()
+
+
+def expect_time(page, t_ns):
+    question = library.page(CONCEPT).question
+    share = (t_ns - question.from_ns) / (question.until_ns - question.from_ns)
+    page.wait_for_function("(share) => Math.abs(document.querySelector('.live-track').style.getPropertyValue('--at') - share) < 1e-9", arg=share)
+
+
+def answer(page, right):
+    question = library.page(CONCEPT).question
+    choice = next(choice for choice in question.choices if (choice.key == question.answer) == right)
+    page.get_by_role("radio", name=choice.label.en, exact=True).check()
+    page.get_by_role("button", name="Run it and see").click()
+
+
+def test_the_outcome_stays_hidden_until_the_learner_has_chosen(page):
+    question = library.page(CONCEPT).question
+    open_concept(page, f"/learn/{CONCEPT}/")
+    expect(page.locator(".predict :checked")).to_have_count(0)
+    expect_time(page, question.pause_ns)  # it plays up to the question, and stops
+    page.get_by_role("slider", name="Time").press("End")
+    page.get_by_role("button", name="Run it and see").click()  # without a choice
+    expect_time(page, question.pause_ns)
+    expect(page.get_by_text(question.explanation.en)).to_have_count(0)
+    expect(page.locator(".scenario-name small").first).to_be_hidden()
+    answer(page, right=False)
+    expect(page.locator(".predict-result")).to_have_text(f"Not what happened. {question.explanation.en}")
+    expect_time(page, question.until_ns)
+
+
+def test_the_first_answer_is_kept_and_counts_as_progress(page):
+    page.emulate_media(reduced_motion="reduce")
+    open_concept(page, f"/learn/{CONCEPT}/")
+    with page.expect_response("**/api/course/answers/"):
+        answer(page, right=True)
+    page.get_by_role("button", name="Ask me again").click()
+    expect(page.locator(".predict :checked")).to_have_count(0)
+    expect_time(page, library.page(CONCEPT).question.pause_ns)
+    with page.expect_response("**/api/course/answers/"):
+        answer(page, right=False)
+    open_concept(page, f"/learn/{CONCEPT}/")
+    expect(page.locator(".predict-result")).to_contain_text("Correct.")
+    page.goto("/learn/")
+    expect(page.locator("[data-done]")).to_have_text(re.compile(r"^1 of \d+ concepts"))
+    page.once("dialog", lambda dialog: dialog.accept())
+    page.get_by_role("button", name="Reset my progress").click()
+    expect(page.locator("[data-done]")).to_have_text(re.compile(r"^0 of "))
+
+
+def test_a_picture_that_fails_to_load_says_so_and_can_be_retried(page):
+    page.route("**/trace/**", lambda route: route.fulfill(status=503), times=1)
+    page.goto(f"/learn/{CONCEPT}/")
+    expect(page.locator(".live-waiting")).to_contain_text("still starting or busy")
+    page.get_by_role("button", name="Try again").click()
+    page.wait_for_function(PAINTED)
+    page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
+
+
+@pytest.mark.parametrize("system", sorted(first_of_each_system()))
+def test_the_live_picture_of_each_system_is_drawn_and_fits_a_phone(page, system):
+    page.emulate_media(reduced_motion="reduce")
+    page.set_viewport_size({"width": 390, "height": 844})
+    open_concept(page, f"/learn/{first_of_each_system()[system]}/")
+    page.wait_for_function(PAINTED)
+    assert page.evaluate("document.documentElement.scrollWidth") <= 390
+
+
+def test_the_glossary_finds_a_term_by_its_synonym_in_either_language(page):
+    page.goto("/learn/glossary/")
+    for words in ("join the SHORTEST queue", "最短队列"):
+        page.get_by_role("searchbox").fill(words)
+        expect(page.get_by_role("main").get_by_role("heading", level=3)).to_have_text([re.compile("^Least connections")])
+
+
+def test_the_course_has_no_accessibility_violations(page):
+    page.goto("/learn/")
+    found = list(barriers(page))
+    page.goto("/learn/glossary/")
+    page.get_by_role("searchbox").fill("raft")  # the entries are all alike
+    found += barriers(page)
+    open_concept(page, f"/learn/{CONCEPT}/")
+    found += barriers(page)
+    answer(page, right=False)
+    expect(page.locator(".predict-result")).to_contain_text("Not what happened.")
+    assert [*found, *barriers(page)] == []
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    """The URL of an export in a subfolder of a plain file server."""
+    root = tmp_path_factory.mktemp("host")
+    Site(root / "some" / "course").write([CONCEPT], library.page(CONCEPT).scenarios[:1], lambda done, total: None)
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=root)) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}/some/course/"
+        server.shutdown()
+
+
+def test_the_static_site_plays_keeps_progress_and_says_what_needs_a_server(page, site):
+    requested = []
+    note = lambda request: requested.append(request.url)  # noqa: E731
+    page.on("request", note)
+    page.emulate_media(reduced_motion="reduce")
+    open_concept(page, f"{site}en/concept-{CONCEPT}.html")
+    page.wait_for_function(PAINTED)
+    answer(page, right=True)
+    page.locator("[data-scenario] a").first.click()
+    page.locator(".story-title").last.click()
+    expect(page.locator(".story-offer")).to_be_visible()
+    found = list(barriers(page))
+    page.locator(".story-back").click()
+    expect(page.locator("[data-scenario].done")).to_have_count(1)
+    expect(page.locator(".predict-result")).to_contain_text("Correct.")
+    page.get_by_role("link", name="Needs a server: how to get one").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("This needs a distviz server")
+    found += barriers(page)
+    page.goto(site)
+    page.set_viewport_size({"width": 1440, "height": 900})
+    page.get_by_role("link", name="中文").click()
+    expect(page.locator("[data-kept]")).to_have_text(re.compile("浏览器"))
+    page.remove_listener("request", note)
+    assert found == []
+    assert [url for url in requested if not url.startswith(site)] == []
