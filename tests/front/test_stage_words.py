@@ -26,7 +26,7 @@ BREAK = """async () => {
     ([], 7_183_003, "since_ns", "7.18 ms", "7.18 ms"), ([], 2_219_000_000, "at_ns", "2.219 s", "2.219 s"),
     ([], 20_000_000, "count", "20,000,000", "20,000,000"), (["in_doubt"], {"a7": 7_183_003}, "in_doubt", "a7 7.18 ms", "a7: 7.18 ms"),
     (["pending"], {"1": 7_183_003}, "pending", "1: 7.18 ms", "1: 7.18 ms"), ([], {"number": 3, "since_ns": 5000}, "open", "number 3, since 5 µs", "number: 3, since: 5 µs"),
-    (["among"], [["p-0", 1_500_000_000]], "among", "p0 1.500 s", "p-0, 1.500 s"), ([], {"acceptor-0": None, "acceptor-1": None}, "promises", "a0, a1", None)])
+    (["among"], [["p-0", 1_500_000_000]], "among", "p-0 1.500 s", "p-0, 1.500 s"), ([], {"acceptor-0": None, "acceptor-1": None}, "promises", "acceptor-0, acceptor-1", None)])
 def test_a_number_is_a_time_where_the_system_says_so(page, site, times, value, name, short, full):
     page.goto(f"{site}/tests/front/charts/blank.html")
     said = page.evaluate(SAY, [times, value, name])

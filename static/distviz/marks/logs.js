@@ -209,14 +209,13 @@ function drawGap(context, { x, y, width, height }, theme) {
   Object.assign(context, { strokeStyle: theme.unknown, lineWidth: 1.5 }).stroke();
 }
 
-/** Writes the first of `texts` (longest first) that fits, or else the last one in a smaller font. */
+/** Writes the first of `texts` (longest first) that fits, in a smaller font if needed. */
 function write(context, { x, y, width, height }, at, weight, size, texts, theme) {
-  const font = (px) => `${weight} ${Math.max(11, px)}px ${theme.font}`;
-  const room = width - 5;
-  context.font = font(size);
-  const fitting = texts.find((text) => textWidth(context, text) <= room);
-  if (fitting === undefined) context.font = font((size * room) / textWidth(context, texts.at(-1)));
-  context.fillText(fitting ?? (textWidth(context, texts.at(-1)) <= room ? texts.at(-1) : "–"), x + width / 2, y + height * at + 0.5);
+  const fits = (text) => [size, Math.min(size, 14), 11].some((px) => {
+    context.font = `${weight} ${Math.max(11, px)}px ${theme.font}`;
+    return textWidth(context, text) <= width - 5;
+  });
+  context.fillText(texts.find(fits) ?? "–", x + width / 2, y + height * at + 0.5);
 }
 
 /** The number of an entry's term or ballot, or "" if it has none. */
@@ -228,7 +227,7 @@ function termText(entry, { names }) {
 /** Labels for a command, longest first: "x=3", "x". A command without a key is labelled with its name. */
 function commandText({ f, key, value }, valueWords) {
   if (typeof key !== "string") return [plainWord(f ?? "")];
-  return typeof value === "string" ? [`${key}=${valueWords(value)}`, `${key}=`] : [t("read {key}", { key }), `${key}?`];
+  return typeof value === "string" ? [`${key}=${valueWords(value)}`, t("write {key}", { key }), `${key}=`] : [t("read {key}", { key }), `${key}?`];
 }
 
 function legendOf(logs, { area, columns, hues, painted }) {
@@ -246,6 +245,7 @@ function legendOf(logs, { area, columns, hues, painted }) {
     logs.some((log) => columns.some(({ index }) => isGap(log, index)))
       && { key: "gap", words: t("missing entry"), draw: (context, x, y, theme) => drawGap(context, { x: x - 7, y: y - 8, width: 16, height: 16 }, theme) },
     columns.some(({ differs }) => differs) && { key: "differs", words: t("≠ logs diverge"), draw: swatch((theme) => theme.failedSoft) },
+    cells.some(({ command }) => command.f === "no-op") && area.cell < 48 && cells.some((cell) => area.row >= TWO_LINES || !termed(cell)) && { key: "no-op", words: t("–: no-op") },
     commands.length > 0 && { key: "commands", words: t("x= write, x? read"), values: commands.map(({ value }) => value) },
     ...logs.filter((_, nth) => painted.get(`short ${nth}`)).map(({ node }) => shortNameEntry(node)),
   ].filter(Boolean);
