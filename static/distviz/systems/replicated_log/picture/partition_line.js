@@ -2,9 +2,8 @@
 
 import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
-import { axisOf } from "./axis.js";
 import { lagText } from "./partition_panel.js";
-import { drawLog } from "./records.js";
+import { axisOf, drawLog } from "./records.js";
 
 /** `largest`: the highest lag of any partition, which fills a lag bar. */
 export function drawLine(brush, { partition, box }, largest) {

@@ -3,8 +3,7 @@
 import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
 import { cross } from "../../../marks/badge.js";
-import { axisOf } from "./axis.js";
-import { drawLog } from "./records.js";
+import { axisOf, drawLog } from "./records.js";
 
 export const roleNames = () => ({ leader: t("Leader"), isr: "ISR", elr: "ELR", out: t("Out of sync") });
 export const lagText = (lag) => t("lag {count}", { count: number(lag) });
