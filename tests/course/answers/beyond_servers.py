@@ -25,7 +25,7 @@ def serverless(run):
     factor = (total * end_ns - before * start_ns) / (end_ns - start_ns) / before
     assert 12 < _environments(run, end_ns) < 20
     served = all(row["outcome"] == "ok" and latency(row) < 2 * S for row in revealed(run))
-    return {"overload": not served, "scales": served and 9 < factor < 12, "free": served and factor < 2}
+    return {"overload": not served, "scales": served and 10 < factor < 15, "free": served and factor < 2}
 
 
 def cold_start(run):

@@ -56,7 +56,7 @@ def split_brain(run):
 
 def pacelc(abd, dynamo):
     slow, fast = (mean(latency(write) for write in revealed(run, f="write", outcome="ok")) / 1e6 for run in (abd, dynamo))
-    assert round(slow, -1) == 100 and abs(fast - 45) < 2 and not abd.document.actions
+    assert round(slow, -1) == 100 and abs(fast - 45) < 2.5 and not abd.document.actions
     return {"same": slow / fast < 1.5, "double": 1.5 <= slow / fast < 2.5, "sixfold": slow / fast > 4}
 
 

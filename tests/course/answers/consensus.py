@@ -20,11 +20,11 @@ from tests.course.actors import (
 
 
 def consensus(run):
-    assert not learned(run, run.pause_ns) and run.state("learner-0", 400_000_000)["learned"] == "A"
-    assert run.state("proposer-1", run.until_ns)["wanted"] == "B" and run.state("proposer-1", run.until_ns)["tries"] > 2
-    assert run.state("proposer-1", run.document.duration_ns)["learned"] == "A"
-    larger, smaller = (run.state(learner, run.until_ns)["learned"] for learner in ("learner-0", "learner-1"))
-    return {"both": larger and smaller, "majority": larger and not smaller, "neither": not larger and not smaller}
+    assert [run.state(learner, run.pause_ns)["learned"] for learner in nodes(run, "learner")] == ["A", None]
+    minority, majority = (run.state(proposer, run.pause_ns) for proposer in ("proposer-1", "proposer-0"))
+    assert minority["wanted"] == "B" and minority["number"] > majority["number"] + 2
+    final = {run.state(node, run.until_ns)["learned"] for node in nodes(run, "learner") + nodes(run, "proposer")}
+    return {"latest": final == {"B"}, "decided": final == {"A"}, "split": final == {"A", "B"}}
 
 
 def paxos(run):

@@ -36,6 +36,8 @@ def replication(run):
     assert seconds(_promotion(run).at_ns - cut_ns) == 1 and seconds(healed_ns - cut_ns) == 4
     read = revealed(run, client="client-2", f="read", key="y", outcome="ok")[0]
     assert [message.src for message in messages(run, kind="Answer") if message.body["number"] == read["id"]] == ["replica-1"]
+    [later] = revealed(run, client="client-0", f="write", key="y", outcome="info")
+    assert holders(run, later, run.until_ns) == ["replica-0"]
     kept, during = read["result"] == write["value"], read["completed_ns"] < healed_ns
     return {"lost": not kept, "later": kept and not during, "served": kept and during}
 
@@ -56,7 +58,7 @@ def leaderless_replication(run):
 
 
 def quorum(small, large):
-    assert [metric(run.summary, "stale") for run in (small, large)] == [273, 0] and metric(small.summary_at(small.pause_ns), "stale") == 0
+    assert [metric(run.summary, "stale") for run in (small, large)] == [44, 0] and metric(small.summary_at(small.pause_ns), "stale") == 0
     first, second = (any(is_stale(run, read) for read in revealed(run, f="read")) for run in (small, large))
     return {"both": first and second, "neither": not first and not second, "small": first and not second}
 

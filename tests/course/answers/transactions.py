@@ -1,5 +1,8 @@
 """What the runs show for the questions of the chapter on distributed transactions."""
 
+from collections import defaultdict
+from statistics import mean, median
+
 from tests.course.actors import (
     changes,
     first_change,
@@ -84,15 +87,18 @@ def isolation_level(snapshot, serializable):
 
 
 def saga(run):
-    [failure] = [reply for reply in messages(run, kind="Answer", src="shipping-0")
-                 if reply.body["outcome"] == "failed" and run.from_ns < reply.sent_ns <= run.pause_ns]
-    order = [message for message in messages(run) if message.body["request"] == failure.body["request"]]
-    calls = [message.body["endpoint"] for message in order if message.dst == "payment-0" and message.at_ns <= run.until_ns]
-    charged, *undone = [message for message in order if message.src == "payment-0"]
-    assert charged.body["outcome"] == "ok" and charged.at_ns < run.pause_ns
-    assert (order[-1].dst, order[-1].body["outcome"]) == ("customers-0", "failed")
-    assert all(reply.body["outcome"] == "ok" and seconds(reply.sent_ns - charged.sent_ns) == 0.1 for reply in undone)
-    return {"rollback": set(calls) - {"charge", "refund"}, "refund": calls == ["charge", "refund"], "stays": calls == ["charge"]}
+    by_order = defaultdict(list)
+    for message in messages(run):
+        by_order[message.body["request"]].append(message)
+    finished = [order for order in by_order.values() if is_revealed(run, order[-1].at_ns) and order[-1].dst == "customers-0"]
+    failed = [order for order in finished if order[-1].body["outcome"] == "failed"]
+    assert 0.4 < len(failed) / len(finished) < 0.6
+    assert 1.4 < mean(sum(message.dst == "payment-0" for message in order) for order in finished) < 1.6
+    replies = [[message for message in order if message.src == "payment-0"] for order in failed]
+    assert {reply.body["outcome"] for pair in replies for reply in pair} == {"ok"}
+    assert seconds(median(pair[-1].sent_ns - pair[0].sent_ns for pair in replies)) == 0.1
+    [calls] = {tuple(message.body["endpoint"] for message in order if message.dst == "payment-0") for order in failed}
+    return {"rollback": set(calls) - {"charge", "refund"}, "refund": calls == ("charge", "refund"), "stays": calls == ("charge",)}
 
 
 def distributed_transaction(run):
