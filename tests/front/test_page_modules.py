@@ -25,6 +25,8 @@ STAGE = {
     "vendor"}
 STAGE_BUDGET = 170, 700
 """The modules and kB of a stage, including the folder of its system."""
+LOG_BUDGET = 175, 730
+"""The replicated log has a picture of its own, which it loads in addition to the cards of the other actor systems."""
 ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (190, 850), (235, 1040)
 """An architecture also loads a layout library and lays out cards, and its workbench adds the editor."""
 SHOWN = {
@@ -81,7 +83,8 @@ def test_every_system_has_one_folder():
 @pytest.mark.parametrize(("key", "editable"), [*((key, False) for key in SYSTEMS), ("architecture", True)])
 def test_stage_loads_no_other_system_and_stays_in_budget(key, editable):
     assert {system_of(file, OWN) for file in stage_files(key, dynamic=True, editable=editable)} == {None, key}
-    count, kilobytes = WORKBENCH_BUDGET if editable else ARCHITECTURE_BUDGET if key == "architecture" else STAGE_BUDGET
+    own = {"architecture": ARCHITECTURE_BUDGET, "replicated_log": LOG_BUDGET}
+    count, kilobytes = WORKBENCH_BUDGET if editable else own.get(key, STAGE_BUDGET)
     files = stage_files(key, dynamic=False, editable=editable)
     assert len(files) <= count
     assert sum(file.stat().st_size for file in files) <= 1000 * kilobytes
