@@ -5,6 +5,8 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from simulator.scenarios import play
+from simulator.scenarios.document import parse
 from tests.front.readings import readings
 from tests.front.status_cases import CASES, scenario
 from tests.front.status_line import Recorded, S, lines, load, recorded
@@ -155,6 +157,17 @@ def test_threats_are_active_from_when_they_begin(page, site):
     assert [[(threat["type"], threat["active"]) for threat in now["threats"]] for now in readings(page, [0, 5 * S, 7 * S])] == [
         [("tampering", False), ("stolen_tokens", False)], [("tampering", True), ("stolen_tokens", False)],
         [("tampering", True), ("stolen_tokens", True)]]
+
+
+@pytest.mark.parametrize(("key", "expected"), [
+    ("false-payments", {("orders", "forgeries"): "forged", ("payment", "forgeries"): "changed", ("payment", "duplicates"): "twice"}),
+    ("lying-replica", {("catalogue", "forged_reads"): "lying"}), ("stolen-tokens", {("thieves", "stolen_requests"): "stolen"})])
+def test_harm_equals_the_results_of_a_run_that_ends_at_that_time(page, site, key, expected):
+    load(page, site, recorded(builtin(key, 14)))
+    metrics = {metric["key"]: metric["value"] for metric in play.simulate(parse(builtin(key, 10)))["metrics"]}
+    start, later = ({(name, kind): count for name, found in now["components"].items() for kind, count in found["harm"].items() if count}
+                    for now in readings(page, [0, 10 * S]))
+    assert (start, later) == ({}, {place: metrics[name] for place, name in expected.items()})
 
 
 @pytest.mark.parametrize(("name", "column", "title", "objective"), [

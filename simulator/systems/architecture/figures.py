@@ -4,7 +4,7 @@ They are stored in two tables, whose columns are flattened by sample. There is o
 start of the segment, which therefore needs no other. A column that is zero throughout is left out. The viewer reads them in figures.js.
 
 - `figures`: `t_ns`, `span_ns` (the length of the window), and columns with a value for each component, link (`link_*`), request type
-  (`type_*`) or instance (`node_*`). Counts are those in the window unless they describe the state at the sample.
+  (`type_*`), instance (`node_*`) or ThreatKind (`threat_*`). Counts are those in the window unless they describe the state at the sample.
 - `failures`: failed requests of non-hostile clients by `row`, `component` of origin (-1: not recorded in the warm-up) and `outcome`.
 - `meta.figures`: the names of links, request types and outcomes.
 """
@@ -56,6 +56,9 @@ class Figures:
         self._outgoing = (self._source[:, None] == np.arange(len(parts))) & self._is_awaited[:, None]
         owner = state.endpoints["component"][np.searchsorted(state.endpoints["first_op"], np.arange(len(state.ops)), "right") - 1]
         self._waits = np.isin(np.arange(len(parts)), owner[np.isin(state.ops["code"], WAITS)])
+        applies = state.ops["code"] == Opcode.APPLY_EFFECT.value
+        self._applied_by = np.zeros((len(state.side_effects), len(parts)), np.int64)
+        self._applied_by[state.ops["operand"][applies], owner[applies]] = 1
         self._is_origin = _awaited_by_users(run).repeat(OUTCOME_SLOTS)
         self._last_diagnosis = {"bottleneck": -1, "bottleneck_resource": 0, "saturated": 0, "queued_at": -1}
         self._links, self._requests = [list(ends) for ends in run.program.links], _request_labels(run)
@@ -143,6 +146,7 @@ class Figures:
             "attack_threads": self._sum(samples.attack_threads), "outstanding": self._of(self._is_client, state.clients["outstanding"]),
             "primary": (state.components["leader"] + 1) * self._is_database,  # 0: none
             "dead_letters": self._sum(nodes["dead_letters"]),
+            "threat_accepted": state.threats["accepted"], "duplicates": samples.duplicates @ self._applied_by,
             "backlog": self._sum(pending(nodes)),
             "busy": self._of(self._is_function, pools["busy"]) - starting, "starting": starting,
             "idle": self._of(self._is_function, pools["idle"]), "cold_starts": self._of(self._is_function, pools["cold"]),

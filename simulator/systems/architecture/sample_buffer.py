@@ -10,7 +10,7 @@ from simulator.systems.architecture.kernel.enums import Stage
 from simulator.systems.architecture.kernel.layout import State
 
 COPIED = ("cells", "nodes", "components", "links", "breakers", "clients", "pools", "caches", "outcomes", "critical_path",
-          "failure_origins")
+          "failure_origins", "threats")
 _COLD_START = Stage.COLD_START.value
 
 
@@ -29,6 +29,7 @@ class Samples(NamedTuple):
     attack_open: Ints  # [sample, link]: unfinished attempts of hostile clients
     attack_retries_open: Ints  # [sample, link]: the retries among them
     attack_threads: Ints  # [sample, node]: threads or connections that they hold
+    duplicates: Ints  # [sample, side effect]: repetitions that are not compensated, among the last TRACKED_REQUESTS requests
 
 
 class SampleBuffer:
@@ -47,7 +48,7 @@ class SampleBuffer:
         self._copies.append([getattr(state, name).tobytes() for name in COPIED])
         starting = _starting(state) if len(state.pools) else None
         self._rows.append((t_ns, logged, backlog.length, backlog.threads, self._no_starts if starting is None else starting,
-                           *(self._no_attack or _attack_traffic(state, self._is_hostile))))
+                           *(self._no_attack or _attack_traffic(state, self._is_hostile)), _duplicates(state)))
 
     def take(self, state: State) -> Samples:
         """The samples so far, of which the last also begins the next batch."""
@@ -70,8 +71,18 @@ def _starting(state: State) -> Ints | None:
     return np.bincount(np.unique(tasks["environment"][rows] * count + tasks["node"][rows]) % count, minlength=count)
 
 
+def _duplicates(state: State) -> Ints:
+    """Samples.duplicates now."""
+    history = state.side_effects
+    repeated = np.flatnonzero(history["applied"] > 1)
+    if not len(repeated):
+        return np.zeros(len(history), np.int64)
+    at = np.divmod(repeated, history.shape[1])
+    return np.bincount(at[0], np.maximum(history["applied"][at] - history["undone"][at] - 1, 0), len(history)).astype(np.int64)
+
+
 def _attack_traffic(state: State, is_hostile: Bools) -> tuple[Ints, Ints, Ints]:
-    """The last three fields of Samples now."""
+    """The three `attack_` fields of Samples now."""
     tasks = state.tasks[:state.cells["used_rows"][0]]
     rows = (tasks["id"] >= 0).nonzero()[0]
     rows = rows[is_hostile[tasks["request"][rows] % max(1, len(is_hostile))] & (tasks["frame"][rows] == rows)]

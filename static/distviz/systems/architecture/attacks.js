@@ -52,6 +52,16 @@ function exhausted(row, component, { rate, attack_rate, rejected, utilisation, t
   return { resource: "cpu", limit, attacker: share * utilisation * limit, users: (1 - share) * utilisation * limit, full: true, ...dropped };
 }
 
+/** Sets `harm` in `readings`: what each component has accepted or done so far although it should not have. */
+export function markHarm(row, config, components, readings) {
+  const { forged, changed, lying, stolen } = config?.threats ?? {};
+  const victims = [forged?.source, changed?.target, lying?.store, stolen?.thieves]; // in the order of ThreatKind
+  for (const { name, index } of components) {
+    const [spoofed, tampered, forged_reads, stolen_requests] = victims.map((victim, kind) => (victim === name ? row.count("threat_accepted", kind) : 0));
+    readings.get(name).harm = row.meta && { forgeries: spoofed + tampered, forged_reads, stolen_requests, duplicates: row.count("duplicates", index) };
+  }
+}
+
 /** The threats of a diagram's options. `links`: their readings. One is active while the calls that it attacks are made. */
 export function threatsAt(config, links, at_ns) {
   const { forged, changed, replayed, lying, stolen } = config?.threats ?? {};

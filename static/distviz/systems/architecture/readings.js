@@ -30,13 +30,15 @@
 //     attack: null | {type: "syn_flood" | "slowloris" | "rapid_reset" | "credential_stuffing" | "flood"},     on hostile clients
 //     exhausted: null | {resource: "syn_backlog" | "connections" | "threads" | "cpu", limit, attacker, users, dropped_share,
 //       dropped_per_s, full, type}     on the component under attack; attacker, users: how much of `limit` each holds
+//     harm: null | {forgeries, forged_reads, stolen_requests, duplicates}     totals so far: forged messages that it accepted, forged
+//       values that it got accepted, its requests that a stolen token let in, and side effects that it repeated
 //   }),
 //   links: [{source, target, rate: legitimate attempts, retries: RATE, errors: SHARE, rejected: RATE, attack_rate,
 //     breaker: null | "closed" | "open" | "half_open"}],
 //   threats: [{type: "spoofing" | "tampering" | "replay" | "byzantine" | "stolen_tokens", link: null | {source, target},
 //     component: null | name, active}] }
 
-import { markAttacks, threatsAt } from "./attacks.js";
+import { markAttacks, markHarm, threatsAt } from "./attacks.js";
 import { findBottleneck } from "./blocking.js";
 import { componentReading, diagramOf, linkReading, stalledComponents } from "./component_readings.js";
 import { figuresAt, sampleTime, total } from "./figures.js";
@@ -71,6 +73,7 @@ function read(store, segment, t_ns, changes) {
   const components = new Map(diagram.components.map((component) => [component.name, componentReading(row, component, changes, stalled.has(component))]));
   const links = diagram.links.map((link) => linkReading(row, link));
   markAttacks(row, diagram.components, components);
+  markHarm(row, store.config, diagram.components, components);
   return {
     at_ns: row.at_ns, window_ns: row.window_ns, goodput: goodputOf(row, diagram.components, components),
     cost_per_h: total(diagram.components, ({ name, part }) => costPerHour(part, components.get(name))),

@@ -1,14 +1,15 @@
 // What a card says about its component: its condition, its badges and its figures.
 
 import { number, short } from "../../../lib/format.js";
-import { t } from "../../../lib/text.js";
+import { t, tn } from "../../../lib/text.js";
 import { TONES, durationText, errorTone, known, rateText, shareText } from "./figures.js";
 import { SIGNS, kindOf, kindTitle } from "./icons.js";
 
 const NO_READING = { instances: [] };
 const SLOW_MS = 1000;
 
-/** {name, part, kind, reading, instances, subtitle, tone: "bad" | "warn" | "down" | null, badge, bottleneck, error, idle}.
+/** {name, part, kind, reading, instances, subtitle, tone: "bad" | "warn" | "down" | null, badge, bottleneck, error, idle,
+ *  harms: those that are not in the badge}.
  *  `shown`: the frame, whose instance states are more recent than the last sample. */
 export function cardOf(part, readings, shown, draft) {
   const idle = draft?.idle?.has(part.name) ?? false;
@@ -22,7 +23,20 @@ export function cardOf(part, readings, shown, draft) {
     threat: threats.find(({ component, active }) => active && component === part.name) ?? null,
   };
   if (card.threat?.type === "stolen_tokens" && part.kind === "clients") card.kind = "attacker";
-  return { ...card, subtitle: subtitleOf(card), ...conditionOf(card) };
+  const [condition, harms] = [conditionOf(card), harmsOf(card)];
+  const harmed = !condition.badge && harms.length > 0 && { tone: "bad", badge: { text: harms.shift(), fill: "failed" } };
+  return { ...card, subtitle: subtitleOf(card), ...condition, ...harmed, harms };
+}
+
+/** The damage that no error rate shows, in words. */
+function harmsOf({ reading }) {
+  const { forgeries, forged_reads, stolen_requests, duplicates } = reading.harm ?? {};
+  return [
+    forgeries > 0 && tn("{count} forgery accepted", "{count} forgeries accepted", forgeries, { count: number(forgeries) }),
+    forged_reads > 0 && tn("{count} forged value read", "{count} forged values read", forged_reads, { count: number(forged_reads) }),
+    stolen_requests > 0 && tn("{count} request accepted", "{count} requests accepted", stolen_requests, { count: number(stolen_requests) }),
+    duplicates > 0 && tn("{count} duplicate side effect", "{count} duplicate side effects", duplicates, { count: number(duplicates) }),
+  ].filter(Boolean);
 }
 
 function instancesOf(part, reading, shown) {

@@ -19,6 +19,7 @@ const AMBER = { fill: "unknownSoft", tint: 0.45, stroke: "wireWarn" };
 export function explanationsOf(pen, card) {
   const { reading, kind, error, tone } = card;
   if (error) return [errorOf(pen, card)];
+  card.notes.push(...card.harms.map((text) => note(text, "failed")));
   if (kind === "attacker" || tone === "down") return [];
   if (reading.dead_letters > 0) card.notes.push(note(tn("{count} dead letter", "{count} dead letters", reading.dead_letters, { count: number(reading.dead_letters) }), "failed"));
   const { demand, capacity } = card.bottleneck ?? {};
