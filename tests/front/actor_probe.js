@@ -6,6 +6,8 @@ import { LOOK } from "/static/distviz/trace/messages.js";
 import { TraceStore } from "/static/distviz/trace/store.js";
 
 const LINGER_S = 0.45;
+/** The legend's words for the states of a message, whose marks resemble others. */
+const LOOKS = [[LOOK.DEAD, "lost message"], [LOOK.WAITING, "queued message"], [LOOK.TRAIL, "faded: delivered"]];
 let [store, run, Picture, theme] = [];
 
 /** Loads a run: its segments in base64, its document and its system. */
@@ -68,7 +70,11 @@ export function look(width, height, t_ns) {
     cards: Object.fromEntries(shown.nodes.map(({ id }) => [id, texts.filter((text) => inside(picture.boxOf(id, shown), text)).map(({ text }) => text).join(" ")])),
     covered: texts.filter(isCovered).map(({ text }) => text),
     colliding: texts.filter((a, nth) => a.size < 11 || a.x < 0 || a.x + a.width > width || texts.slice(nth + 1).some((b) => meet(a, b))).map(({ text }) => text),
-    unexplained: top.paths().filter(({ form }) => !samples.has(form)).map(({ form }) => form),
+    unexplained: [
+      ...top.paths().filter(({ form }) => !samples.has(form)).map(({ form }) => form),
+      ...LOOKS.filter(([seen, words]) => buffer.look.some((found, at) => at < buffer.count && visible[at] && found === seen)
+        && !texts.some((text) => inLegend(text) && text.text === words)).map(([, words]) => words),
+    ],
     kinds: [...new Set(flying.map((at) => store.system.messages[buffer.kind[at]].title))],
     linksDown: links.paths().some(({ form }) => form === "arc,fill,stroke"),
     logRows: picture.area ? picture.logs.length : 0,
