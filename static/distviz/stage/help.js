@@ -10,10 +10,6 @@ import { dot } from "../marks/dots.js";
 import { commands, keyOf } from "./commands.js";
 
 export function Help({ desk, acting }) {
-  return desk.dialog.value === "help" ? html`<${OpenHelp} desk=${desk} acting=${acting} />` : null;
-}
-
-function OpenHelp({ desk, acting }) {
   const dialog = useRef(null);
   useLayoutEffect(() => dialog.current.showModal(), []);
   const close = () => (desk.dialog.value = null);

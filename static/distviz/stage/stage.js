@@ -14,7 +14,6 @@ import { cutAllowed, partition } from "./partition_drawing.js";
 import { Desk } from "./stage_state.js";
 import { Feeder } from "./segment_loader.js";
 import { Guard } from "../controls/error_boundary.js";
-import { Help } from "./help.js";
 import { Inspector } from "../inspector/inspector.js";
 import { Lane } from "./lane.js";
 import { LazyModule } from "../controls/lazy.js";
@@ -42,6 +41,7 @@ const WIDE = "(min-width: 1100px)";
 const Charts = new LazyModule(() => import("../results/charts.js")).component("Charts");
 const Results = new LazyModule(() => import("../results/summary.js")).component("Results");
 const ChallengePanel = new LazyModule(() => import("../challenge/panel.js")).component("ChallengePanel");
+const Help = new LazyModule(() => import("./help.js")).component("Help");
 const LessonDialog = new LazyModule(() => import("../lesson/dialog.js")).component("LessonDialog");
 
 /** Build the stage in `root` from the page's data (see simulator/web/pages.py, stage.html); `kernel`: see adapters.js. */
@@ -168,7 +168,7 @@ function Stage({ desk, acting, pictures }) {
     <${Transport} desk=${desk} acting=${acting} />
     <${Menu} desk=${desk} acting=${acting} />
     <${Palette} desk=${desk} acting=${acting} />
-    <${Help} desk=${desk} acting=${acting} />
+    ${desk.dialog.value === "help" && html`<${Guard} View=${Help} given=${{ desk, acting }} title=${t("Help")} />`}
     ${desk.lesson?.state.value?.role === "leads" && html`<${Guard} View=${LessonDialog} given=${{ desk }} title=${t("Follow me")} />`}
     <${ShareDialog} desk=${desk} />
     <${Toasts} desk=${desk} />
