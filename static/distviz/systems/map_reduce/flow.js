@@ -131,8 +131,8 @@ function drawOutput(pen, box, { part, output }, job) {
   if (!output) return void drawTitled(pen, linesIn(box), { name, colour: theme.ink3, status: [t("not written yet"), t("empty")], rows: [], all: 0 });
   const rows = output.rows.map((row) => {
     const [value, error] = [row.value === null ? "–" : valueText(job, row.value, 4), errorText(job, row)];
-    const short = row.value === null ? "–" : valueText(job, row.value, 1);
-    return { key: keyText(row.key), texts: error ? [`${value} (${error})`, value, short] : [value, short], alarm: error && theme.failed, error };
+    const short = Array.isArray(row.value) ? [valueText(job, row.value, 1), `${row.value[0]}${row.value.length > 1 ? ", …" : ""}`] : [];
+    return { key: keyText(row.key), texts: error ? [`${value} (${error})`, value, ...short] : [value, ...short], alarm: error && theme.failed, error };
   });
   const twice = output.rows.some(({ error }) => error === "duplicate");
   const status = !output.errors ? [recordCount(output.records)] : twice ? [t("written twice"), t("wrong")] : [t("wrong result"), t("wrong")];

@@ -2,7 +2,6 @@
 
 import { number } from "../../lib/format.js";
 import { t, tn } from "../../lib/text.js";
-import { keyText } from "./records.js";
 import { parseAttempt } from "./tasks.js";
 
 /** A key is hot if it has half of the records of a reducer that has this many times the mean. */
@@ -85,7 +84,7 @@ function reduceStatus({ part, attempt, usable, worker, input, output }, mean, { 
   }
   if (late.has(attempt.attempt)) {
     const hot = input?.records > SKEW * mean && 2 * input.groups[0].records > input.records;
-    const values = { worker, key: hot && keyText(input.groups[0].key) };
+    const values = { worker, key: hot && `“${input.groups[0].key}”` };
     return status("warn", worker, ...(hot ? [t("straggler: hot key {key}", values), t("hot key {key}", values)] : [t("straggler on {worker}", values)]), t("straggler"));
   }
   if (lost.includes(worker)) return status("warn", worker, t("{worker} is marked as lost", { worker }), t("lost"));

@@ -34,7 +34,8 @@ export function groupTexts(job, { values, records }) {
   const items = lines ? values.flat() : values.map((value) => (job === "mean" ? `(${valueText(job, value)})` : valueText(job, value)));
   const list = (length) => (lines ? valueText(job, items, length) : listed(items.slice(0, length), length < records));
   const complete = values.length === records ? [list(lines ? MAX_LINE_NUMBERS : records)] : [];
-  return [...complete, ...[5, 3].filter((length) => length < items.length).map((length) => `${list(length)} (${count})`), count];
+  return [...complete, ...[5, 3].filter((length) => length < items.length).map((length) => `${list(length)} (${count})`),
+    ...(lines ? [list(3), list(2)] : []), count];
 }
 
 /** The values of a key in a map task's output, short enough for a chip. Equal records are counted. */
