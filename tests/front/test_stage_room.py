@@ -36,7 +36,10 @@ def edges(page, selector):
 def test_canvas_fills_space_between_verdict_and_transport_bar(stage, size, lanes):
     page = stage(*size, lanes)
     top, bottom = edges(page, ".lane")
-    assert top - edges(page, ".verdict-strip")[1] <= 16 and edges(page, ".transport")[0] - bottom <= 16
+    assert top - edges(page, ".verdict-strip")[1] <= 16
+    panel_top, panel_bottom = edges(page, ".latency-panel")
+    assert panel_top - bottom <= 16 and edges(page, ".transport")[0] - panel_bottom <= 16
+    assert bottom - top > 1.5 * (panel_bottom - panel_top)
     assert edges(page, ".lane-canvas")[1] >= bottom - 2
 
 
