@@ -6,6 +6,7 @@ import { Picture } from "/static/distviz/systems/load_balancer/pictures/fan.js";
 import { responsesUpTo } from "/static/distviz/systems/load_balancer/trace/responses.js";
 import { TraceStore } from "/static/distviz/trace/store.js";
 
+const others = [];
 let run = null;
 let store = null;
 
@@ -13,6 +14,11 @@ let store = null;
 export async function load(given, payloads) {
   [run, store] = [given, new TraceStore(given)];
   for (const [number, text] of payloads.entries()) await store.put(number, Uint8Array.from(atob(text), (sign) => sign.charCodeAt(0)));
+}
+
+/** Keeps the loaded run as the other lane of the drawings that follow. */
+export function keepAsOtherLane() {
+  others.push(store);
 }
 
 /** {count, p50, p99, exact, edges: of 20 bins, bins} at `t_ns`. */
@@ -37,7 +43,7 @@ export function draw(t_ns, width, height, linger_ns = 45e7) {
     if (text) texts.push({ text, ...box });
   };
   context.arc = (x, y, radius) => arcs.push({ x, y, radius, colour: context.fillStyle });
-  const shown = picture.draw({ store, run, t_ns, linger_ns, dots_at_most: 2800 });
+  const shown = picture.draw({ store, stores: [store, ...others], run, t_ns, linger_ns, dots_at_most: 2800 });
   return {
     texts: texts.map(({ text }) => text), red: arcs.filter(({ colour }) => colour === theme.failed).length,
     forwarded: picture.dots.filter(({ x, sign }) => sign === "out" && x > picture.layout.hub.x).length, faults: faults(picture, shown, texts, arcs),

@@ -104,6 +104,18 @@ def test_heap_has_a_dot_per_queued_request_and_the_wait_matches_theory(probe):
     assert float(re.search(r"waits about (\d+) s", words)[1]) == pytest.approx(queued * 0.25, rel=0.2)  # 50 ms at a fifth of the speed
 
 
+def test_queues_of_all_lanes_share_one_scale(probe):
+    def requests_per_dot(call):
+        return int(re.search(r"1 dot = (\d+)", " ".join(call("draw", 9 * S, 530, 400)["texts"]))[1])
+
+    mild, severe = (document(10, rate_per_s, 100, [{"count": 20}]) for rate_per_s in (300, 500))
+    alone = requests_per_dot(probe(mild)[0])
+    call, _payloads = probe(severe)
+    shared = requests_per_dot(call)
+    call("keepAsOtherLane")
+    assert requests_per_dot(probe(mild)[0]) == shared > alone
+
+
 def test_crashed_server_is_named_with_the_traffic_that_it_still_gets(probe):
     call, payloads = probe("black-hole")
     sent = sum(request["server"] == 4 and 20 * S < request["sent_ns"] + request["at_server"] <= 23 * S for request in requests_of(payloads))

@@ -55,6 +55,7 @@ export class Slide {
   #paint({ store, run }, index, t_ns, pace_ns) {
     const { desk } = this;
     return this.pictures[index].picture.draw({
+      stores: desk.lanes.peek().map((lane) => lane.store),
       store, run, t_ns, linger_ns: LINGER_S * pace_ns, hovered: null, ...desk.kernel.marks(desk.selection.peek(), index),
       dots_at_most: MAX_DOTS / this.boxes.length,
     });

@@ -35,7 +35,7 @@ export function startLoop(desk, pictures, feeder) {
       const state_ns = desk.readout.peek();
       entry.stale = false;
       const shown = entry.picture.draw({
-        store: lane.store, run: lane.run, state_ns, t_ns: desk.cursor.peek(),
+        store: lane.store, stores: desk.lanes.peek().map(({ store }) => store), run: lane.run, state_ns, t_ns: desk.cursor.peek(),
         linger_ns: calm.matches ? 0 : LINGER_S * desk.clock.pace_ns,
         hovered: desk.hovered.peek(), ...desk.kernel.marks(selection, index),
         dots_at_most: DOTS_AT_MOST / desk.lanes.peek().length,

@@ -78,5 +78,5 @@ export function Legend() {
   ];
   return html`<ul class="fan-legend" aria-label=${t("Legend")}>
     ${marks.map(([name, title]) => html`<li key=${name}><i class=${`fan-${name}`} aria-hidden="true"></i>${title}</li>`)}
-    <li>${t("n/s in a server: requests sent to it, recent average")}</li></ul>`;
+    <li>${t("n/s: recent request rate")}</li></ul>`;
 }

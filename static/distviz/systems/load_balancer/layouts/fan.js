@@ -33,7 +33,7 @@ function beside(width, area, scale, balancers) {
 }
 
 function stacked(width, area, balancers) {
-  const side = width >= 220 ? 58 : 48;
+  const side = width >= 220 ? 60 : 54;
   const x = balancers > 1 ? 12 : width >= 220 ? 6 : 2;
   const clients = { x, y: area.y, width: side, height: Math.min(34, area.height * 0.2) };
   return { clients, ...front(x, side, area, balancers, 0.36) };

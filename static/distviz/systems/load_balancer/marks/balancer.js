@@ -4,7 +4,7 @@ import { roundRect } from "../../../lib/canvas.js";
 import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
 import { drawFocus, shortId } from "./server.js";
-import { fitting, write } from "./text.js";
+import { SMALLEST_TEXT, fitting, write } from "./text.js";
 
 /** The state of a balancer in words. */
 export function frontCondition({ state }) {
@@ -30,8 +30,8 @@ export function drawBalancer(context, box, view, theme) {
   context.stroke();
   context.setLineDash([]);
   drawFocus(context, box, view, theme, radius + 2);
-  if (box.height < 10) return;
-  const style = { size: Math.min(alone ? box.width / 5.6 : 10, box.height - 2), weight: 500, colour: down ? theme.failed : theme.ink, align: "center" };
+  if (box.height < SMALLEST_TEXT) return;
+  const style = { size: alone ? box.width / 5.6 : SMALLEST_TEXT, weight: 500, colour: down ? theme.failed : theme.ink, align: "center" };
   const names = alone ? [t("Balancer")] : [balancer.id, shortId(balancer.id)];
-  write(context, fitting(context, names, box.width - (alone ? 2 : 8), style, theme), box.x + box.width / 2, box.y + box.height / 2 + 0.5, style, theme);
+  write(context, fitting(context, names, box.width - (alone ? 2 : 4), style, theme), box.x + box.width / 2, box.y + box.height / 2 + 0.5, style, theme);
 }

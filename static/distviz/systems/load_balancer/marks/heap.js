@@ -15,8 +15,10 @@ export function smallestUnit(fits) {
   return 1e9;
 }
 
-/** The heap of `count` requests within `width` x `height`: {dots, unit: requests per dot, base: dots in the lowest row, pitch, height}. */
-export function heapOf(count, width, height) {
+/** The heap of `count` requests within `width` x `height`: {dots, unit: requests per dot, base: dots in the lowest row, pitch, height}.
+ *  Its scale would also fit `rival` requests, so that heaps can be compared. */
+export function heapOf(count, width, height, rival = 0) {
+  const most = Math.max(count, rival);
   const largest = Math.max(7, Math.min(LARGEST, width / 16));
   const shape = (dots, pitch) => {
     const rows = Math.max(1, Math.floor((height - pitch) / (pitch * ROW)) + 1);
@@ -28,9 +30,9 @@ export function heapOf(count, width, height) {
     while (used > 1 && holds(base, used - 1) >= dots) used -= 1;
     return { dots, base, pitch, height: pitch * (1 + (used - 1) * ROW) };
   };
-  const unit = smallestUnit((size) => shape(Math.ceil(count / size), SMALLEST));
+  const unit = smallestUnit((size) => shape(Math.ceil(most / size), SMALLEST));
   let pitch = Math.floor(largest);
-  while (pitch > SMALLEST && !shape(Math.ceil(count / unit), pitch)) pitch -= 0.25;
+  while (pitch > SMALLEST && !shape(Math.ceil(most / unit), pitch)) pitch -= 0.25;
   return { ...shape(Math.ceil(count / unit), pitch), unit };
 }
 

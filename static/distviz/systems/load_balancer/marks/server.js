@@ -4,9 +4,7 @@ import { roundRect } from "../../../lib/canvas.js";
 import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
 import { bars, cross, hatch } from "../../../marks/badge.js";
-import { fitting, perSecond, write } from "./text.js";
-
-const LABELLED_FROM = 8; // height of a box
+import { SMALLEST_TEXT, fitting, perSecond, write } from "./text.js";
 
 /** How many times slower than usual a server works: made so, or built so. */
 export function slowness({ slow, speed = 1 }) {
@@ -33,7 +31,7 @@ export function drawServer(context, box, view, theme) {
   const { server, busy } = view;
   const off = ["down", "removed", "starting"].includes(server.state);
   const slow = !off && slowness(server) > 1;
-  const labelled = box.height >= LABELLED_FROM && box.width >= 22;
+  const labelled = box.height >= SMALLEST_TEXT && box.width >= 22;
   const faulty = off || slow || server.state === "paused";
   const colour = server.state === "down" ? theme.failed : slow ? theme.unknown : faulty ? theme.stopped : null;
   context.globalAlpha = server.state === "removed" ? 0.4 : 1;

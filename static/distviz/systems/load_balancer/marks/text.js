@@ -4,12 +4,15 @@ import { fitText, textWidth } from "../../../lib/canvas.js";
 import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
 
+/** No text is smaller, in px. */
+export const SMALLEST_TEXT = 11;
+
 const LINE_HEIGHT = 1.25;
 const WORDS = /\s*(?:[\p{Script=Han}][，。：；、）]?|[^\s\p{Script=Han}]+(?: (?:[mµn]?s|min|h|%)(?![a-z]))?)/gu; // a number keeps its unit
 
 /** Sets the font of `style` = {size, weight}. */
 export function setFont(context, { size, weight = 400 }, theme) {
-  context.font = `${weight} ${size}px ${theme.font}`;
+  context.font = `${weight} ${Math.max(SMALLEST_TEXT, size)}px ${theme.font}`;
 }
 
 /** Writes one line, vertically centred on y and cut to `room`. `style`: {size, weight, colour, align, room}. Returns its width. */
@@ -32,6 +35,7 @@ export function fitting(context, texts, room, style, theme) {
 export function block(context, paragraphs, { width, height = Infinity }, theme) {
   const result = { lines: [], height: 0 };
   for (const { text, ...style } of paragraphs.filter(Boolean)) {
+    style.size = Math.max(SMALLEST_TEXT, style.size);
     setFont(context, style, theme);
     const lines = [""];
     for (const word of text.match(WORDS) ?? []) {

@@ -10,6 +10,7 @@ import { outcomeTitle } from "../results/measures_traffic.js";
 import { waitAt } from "../trace/flow.js";
 
 const DOMINANT = 0.6; // the share of all queued requests from which one queue is drawn as a heap
+const NARROW = 110; // a narrower yard gets shorter texts
 const NOTES_AT_MOST = 4;
 const FAILING = 0.005; // the share of the load from which failures get a caption
 
@@ -27,10 +28,10 @@ export function backlogOf({ servers, queue, queued }) {
 /** Draws the yard of `scene` (see fan.js). */
 export function drawBacklog(context, layout, scene, theme) {
   const { yard, scale } = layout;
-  const size = yard.width < 110 ? 10 : yard.width < 170 ? 11 : 12 * scale;
+  const size = yard.width < 170 ? 11 : 12 * scale;
   const rows = drawRowQueues(context, layout, scene, theme);
   const notes = drawNotes(context, layout, scene, { size, ends: rows.ends }, theme);
-  const left = Math.max(yard.x + (yard.width < 110 ? 6 : 16), ...rows.ends);
+  const left = Math.max(yard.x + (yard.width < NARROW ? 0 : 16), ...rows.ends);
   const free = { x: left, width: yard.x + yard.width - left, ...largestGap(yard, notes) };
   const caption = (unit, share) => block(context, captionOf(scene, unit, size, free.width, theme), { width: free.width, height: free.height * share }, theme);
   if (scene.backlog.kind === "one") return drawLongQueue(context, layout, scene, { free, caption }, theme);
@@ -39,15 +40,15 @@ export function drawBacklog(context, layout, scene, theme) {
 }
 
 /** The queue of each row as dots. Returns {ends: the x at which each row's drawing ends, unit: requests per dot}. */
-function drawRowQueues(context, { servers: rack, yard }, { shown: { queue }, backlog }, theme) {
+function drawRowQueues(context, { servers: rack, yard }, { shown: { queue }, backlog, longestElsewhere }, theme) {
   const rows = Array.from({ length: rack.rows }, () => ({ count: 0, long: false }));
   queue.forEach((count, index) => {
     if (backlog.kind === "one" && index === backlog.longest) return;
     rows[rowOf(rack, index)].count += count;
     rows[rowOf(rack, index)].long ||= backlog.isLong(index);
   });
-  const most = Math.max(...rows.map(({ count }) => count));
-  const width = yard.width < 110 && backlog.kind !== "many" ? 8 : yard.width * (backlog.kind === "many" && yard.width > 250 ? 0.45 : 0.26);
+  const most = Math.max(backlog.kind === "many" ? longestElsewhere : 0, ...rows.map(({ count }) => count));
+  const width = yard.width < NARROW && backlog.kind !== "many" ? 8 : yard.width * (backlog.kind === "many" && yard.width > 250 ? 0.45 : 0.26);
   const linesAt = (pitch) => Math.max(1, Math.floor((rack.pitch * 0.85) / pitch));
   const capacity = (pitch) => Math.max(1, linesAt(pitch) * Math.floor(width / pitch));
   const pitch = [7, 6, 5].find((apart) => apart <= rack.pitch && capacity(apart) >= most) ?? 4;
@@ -61,14 +62,14 @@ function drawRowQueues(context, { servers: rack, yard }, { shown: { queue }, bac
       queueDot(context, yard.x + (Math.floor(place / lines) + 0.5) * pitch, rowY(rack, row) + ((place % lines) - (lines - 1) / 2) * pitch, pitch);
     }
     const end = yard.x + Math.ceil(dots / lines) * pitch + (dots ? 3 : 0);
-    if ((rack.columns > 1 ? !long : count < LONG) || rack.pitch < 11 || yard.width < 150) return end;
-    return end + 3 + write(context, number(count), end, rowY(rack, row), { size: Math.min(11, rack.pitch - 1), weight: 650, colour }, theme);
+    if ((rack.columns > 1 ? !long : count < LONG) || rack.pitch < 12 || yard.width < 150) return end;
+    return end + 3 + write(context, number(count), end, rowY(rack, row), { size: 11, weight: 650, colour }, theme);
   });
   return { ends, unit };
 }
 
 /** The faults of the servers in words, worst first: [{index, text, bad}]. More than two servers with the same fault share a note. */
-function faultsOf({ shown: { servers, queue }, backlog, flow }, named) {
+function faultsOf({ shown: { servers, queue }, backlog, flow }, named, narrow) {
   const byText = new Map();
   servers.forEach((server, index) => {
     if (server.state === "removed" || (backlog.kind === "one" && index === backlog.longest)) return;
@@ -77,7 +78,7 @@ function faultsOf({ shown: { servers, queue }, backlog, flow }, named) {
   });
   const single = (index, state) => {
     const { id, state: now, known_down: known } = servers[index];
-    const rate = now === "down" && !known && flow.rates?.[index];
+    const rate = now === "down" && !known && !narrow && flow.rates?.[index];
     const text = rate ? t("{state}; still gets {rate} requests/s", { state, rate: rateText(rate) }) : state;
     return { index, text: named ? text : t("{server}: {state}", { server: id, state: text }) };
   };
@@ -98,7 +99,7 @@ function stateOf(server, queued) {
 function drawNotes(context, { servers: rack, yard }, scene, { size, ends }, theme) {
   const taken = [];
   const named = rack.columns === 1 && rack.pitch >= 14 && rack.width >= 70;
-  for (const { index, text, bad } of faultsOf(scene, named).sort((a, b) => a.index - b.index)) {
+  for (const { index, text, bad } of faultsOf(scene, named, yard.width < NARROW).sort((a, b) => a.index - b.index)) {
     const y = rowY(rack, rowOf(rack, index));
     const x = Math.max(...ends.filter((_, row) => Math.abs(rowY(rack, row) - y) < 3 * size + rack.pitch / 2)) + 2;
     const note = block(context, [{ text, size, weight: 650, colour: bad ? theme.failed : theme.unknown }], { width: yard.x + yard.width - x }, theme);
@@ -122,29 +123,30 @@ function captionOf({ shown, store, backlog, flow, held }, unit, size, width, the
   const { kind, longest, total } = backlog;
   const plain = { size, colour: theme.failed };
   const title = { ...plain, size: Math.max(size, Math.min(size * 1.6, width / 8)), weight: 700 };
+  const values = { rate: rateText(flow.failing) };
   const failures = flow.failing > FAILING * shown.rate_per_s && [
-    { ...title, ...kind !== "none" && { size }, text: t("{rate} requests/s fail", { rate: rateText(flow.failing) }) }, { ...plain, text: outcomeTitle(flow.reason) }];
+    { ...title, ...kind !== "none" && { size }, text: width < 80 ? t("{rate}/s fail", values) : t("{rate} requests/s fail", values) }, { ...plain, text: outcomeTitle(flow.reason) }];
   if (held.count >= Math.max(LONG, total) && kind !== "one") {
     return [{ ...title, text: t("{count} queued", { count: approximate(number(held.count), held.exact) }) }, { ...plain, weight: 600, text: t("at the balancer") }, ...failures || []];
   }
   if (kind === "none" || total < LONG) return failures || (kind === "none" ? [{ ...title, colour: theme.ok, text: shown.queued < LONG ? t("No backlog") : t("No long queue") }] : []);
   const server = shown.servers[longest];
   const state = stateOf(server, shown.queue[longest]);
-  const wait_ns = held.count < LONG && waitAt(store, shown, longest);
+  const wait_ns = held.count < LONG && width >= 80 && waitAt(store, shown, longest);
   const time = wait_ns && span(Number(wait_ns.toPrecision(2)));
   const place = state ? t("at {server} ({state})", { server: server.id, state }) : t("at {server}", { server: server.id });
   return [
     { ...title, text: t("{count} queued", { count: approximate(number(kind === "one" ? shown.queue[longest] : total), shown.steady) }) },
     { ...plain, weight: 600, text: kind === "one" ? place : t("at {count} servers", { count: number(shown.queue.filter(Boolean).length) }) },
+    unit > 1 && { size: size - 1, colour: theme.ink3, text: t("1 dot = {count} requests", { count: number(unit) }) },
     time && { ...plain, text: kind === "one" ? t("a new request waits about {time}", { time }) : t("a new request waits up to {time}", { time }) },
     ...failures || [],
-    unit > 1 && { size: size - 1, colour: theme.ink3, text: t("1 dot = {count} requests", { count: number(unit) }) },
   ];
 }
 
 /** The dominant queue as a heap below its caption, on a line that leads to its server. */
-function drawLongQueue(context, { servers: rack }, { shown, backlog: { longest } }, { free, caption }, theme) {
-  const heapBelow = (words) => heapOf(shown.queue[longest], free.width - 4, Math.max(4, free.height - words.height - 8));
+function drawLongQueue(context, { servers: rack }, { shown, backlog: { longest }, longestElsewhere }, { free, caption }, theme) {
+  const heapBelow = (words) => heapOf(shown.queue[longest], free.width - 4, Math.max(4, free.height - words.height - 8), longestElsewhere);
   const words = caption(heapBelow(caption(1, 0.7)).unit, 0.7);
   const heap = heapBelow(words);
   const box = boxAt(rack, longest);

@@ -39,11 +39,11 @@ export class Picture {
   }
 
   /** Draws `view` = {store, t_ns: of what moves, state_ns: of queues and numbers (default t_ns), linger_ns, selection, hovered, run,
-   *  chosen, dots_at_most}. Returns the frame shown, or null if it is not loaded. */
+   *  chosen, dots_at_most, stores: of all lanes, whose queues share one scale}. Returns the frame shown, or null if it is not loaded. */
   draw(view) {
-    const { store, selection, hovered, state_ns = view.t_ns } = view;
+    const { store, stores = [store], selection, hovered, state_ns = view.t_ns } = view;
     if (!this.width || !this.theme) return null;
-    const key = `${selection}/${hovered}/${state_ns}/${store.revision.peek()}`;
+    const key = `${selection}/${hovered}/${state_ns}/${stores.map(({ revision }) => revision.peek())}`;
     if (this.drawn?.key !== key || this.drawn.store !== store) {
       const shown = frame(store, state_ns);
       if (!shown) return null;
@@ -56,12 +56,16 @@ export class Picture {
     return this.drawn.shown;
   }
 
-  #drawState(shown, { store, run, selection, hovered }) {
+  #drawState(shown, { store, stores = [], run, selection, hovered }) {
     const { contexts: [wires, nodes], width, height, theme } = this;
     const layout = this.layout = fan(shown.servers.length, width, height, shown.balancers.length);
     const marked = (id) => ({ selected: selection === id, hovered: hovered === id });
+    const backlog = backlogOf(shown);
+    const others = backlog.kind === "none" ? [] : stores.filter((other) => other !== store).map((other) => frame(other, shown.t_ns));
+    const alike = others.filter((other) => other && backlogOf(other).kind === backlog.kind);
     const scene = {
-      shown, store, run, marked, backlog: backlogOf(shown), flow: flowAt(store, shown), held: heldAt(store, shown), responses: responsesUpTo(store, shown.t_ns),
+      longestElsewhere: Math.max(0, ...alike.map(({ queue }) => Math.max(...queue))),
+      shown, store, run, marked, backlog, flow: flowAt(store, shown), held: heldAt(store, shown), responses: responsesUpTo(store, shown.t_ns),
     };
     for (const context of [wires, nodes]) context.clearRect(0, 0, width, height);
     drawWires(wires, layout, scene, theme);
@@ -70,7 +74,7 @@ export class Picture {
     shown.servers.forEach((server, index) => {
       drawServer(nodes, boxAt(layout.servers, index), { server, busy: shown.busy[index], rate: scene.flow.rates?.[index], ...marked(server.id) }, theme);
     });
-    if (layout.servers.columns > 1 && !layout.stacked) {
+    if ((layout.servers.columns > 1 || layout.servers.pitch < 12.5) && !layout.stacked) {
       const style = { size: 11.5, weight: 600, colour: theme.ink2, align: "right" };
       write(nodes, t("{count} servers", { count: number(layout.count) }), (layout.hub.x + layout.servers.x) / 2, layout.servers.y + 6, style, theme);
     }

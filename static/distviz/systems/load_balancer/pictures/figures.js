@@ -28,7 +28,7 @@ export function drawFigures(context, box, { shown, responses, backlog }, theme) 
   for (const x of edges.slice(1, -1)) context.fillRect(x, box.height * 0.15, 1, box.height * 0.7);
   figures.forEach(({ labels, values, colour }, index) => {
     const [x, room] = [edges[index] + inset, edges[index + 1] - edges[index] - inset - 2];
-    const label = { size: large ? 12 : 10.5, colour: theme.ink3, room };
+    const label = { size: large ? 12 : 11, colour: theme.ink3, room };
     const value = { size: Math.min(box.height * 0.46, box.width / 12.5), weight: 700, colour, room };
     write(context, fitting(context, labels, room, label, theme) || labels.at(-1), x, box.height * 0.25, label, theme);
     write(context, fitting(context, values, room, value, theme) || values.at(-1), x, box.height * 0.66, value, theme);

@@ -26,7 +26,7 @@ export function drawFront(context, layout, scene, theme) {
   balancers.forEach((balancer, index) => drawBalancer(context, frontAt(layout, index), { balancer, alone: !layout.front, ...marked(balancer.id) }, theme));
   if (layout.front) {
     const { x, y, width, height } = layout.balancer;
-    write(context, t("Balancers"), x + width / 2, y + height / 2, { size: 10.5, weight: 600, colour: theme.ink, align: "center" }, theme);
+    write(context, t("Balancers"), x + width / 2, y + height / 2, { size: 11, weight: 600, colour: theme.ink, align: "center" }, theme);
     drawFocus(context, layout.balancer, marked("balancer"), theme);
   }
   drawUnder(context, layout, scene, theme);
@@ -38,8 +38,8 @@ function drawClients(context, { clients: box, figures, under, stacked, scale }, 
   context.fill();
   context.stroke();
   drawFocus(context, box, marked("clients"), theme);
-  const size = stacked ? Math.min(11, box.width / 5) : 12 * scale;
-  const [x, y, apart] = [box.x + box.width / 2, box.y + box.height / 2, box.height >= 26 ? size * 0.62 : 0];
+  const size = stacked ? 11 : 12 * scale;
+  const [x, y, apart] = [box.x + box.width / 2, box.y + box.height / 2, box.height >= 28 ? size * 0.62 : 0];
   write(context, t("Clients"), x, y - apart, { size, weight: 650, colour: theme.ink, align: "center" }, theme);
   if (apart) write(context, perSecond(shown.rate_per_s), x, y + apart, { size: size - 0.5, colour: theme.ink3, align: "center", room: box.width }, theme);
   if (stacked) return;
@@ -59,7 +59,7 @@ function extraText(config, rate) {
 /** Below the balancers: what is wrong with them and their queue, or else their strategy. */
 function drawUnder(context, { under, balancer, stacked, scale }, scene, theme) {
   const { shown, held, run, store } = scene;
-  const size = stacked ? Math.min(10.5, under.width / 5.6) : 11.5 * scale;
+  const size = stacked ? 11 : 11.5 * scale;
   const bad = { size, weight: 650, colour: theme.failed };
   const queued = held.count >= (shown.pending?.count ? 1 : LONG);
   const colour = held.count >= LONG ? theme.failed : theme.unknown;
