@@ -16,9 +16,6 @@ from django.templatetags.static import static
 STAGES = {"actors": "distviz/stage/stage_actors.js", "traffic": "distviz/systems/load_balancer/stage.js"}
 """The module that starts the stage of each kernel, as in main.js. The traffic kernel runs only the load balancer."""
 
-ADAPTERS = {"actors": "distviz/stage/adapter_actors.js", "traffic": "distviz/systems/load_balancer/adapter_traffic.js"}
-"""The adapter of each kernel, which a concept page uses without the stage."""
-
 
 def system_file(key: str, filename: str) -> str | None:
     """The name of a file in the system's folder, or None if there is none."""

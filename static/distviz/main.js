@@ -6,10 +6,6 @@ import { loadWith, prepare } from "./lib/visit.js";
 
 // Each path stands in full: the server's hashed names are put in place of what is written here.
 const STAGES = { actors: () => import("./stage/stage_actors.js"), traffic: () => import("./systems/load_balancer/stage.js") };
-const ADAPTERS = {
-  actors: async () => (await import("./stage/adapter_actors.js")).actors,
-  traffic: async () => (await import("./systems/load_balancer/adapter_traffic.js")).traffic,
-};
 const PAGES = {
   admin_course: () => import("./authoring/course_editor.js"),
   admin_home: () => import("./authoring/home_choice.js"),
@@ -19,7 +15,7 @@ const PAGES = {
   choose: () => import("./home/choose.js"),
   class_form: () => import("./authoring/class_form.js"),
   compare_new: () => import("./setup/new_comparison.js"),
-  concept: async ({ system }) => (await import("./course/concept.js")).starter(await byKernel(system, ADAPTERS)()),
+  concept: async ({ system }) => (await import("./course/concept.js")).starter(await byKernel(system, STAGES)()),
   course: () => import("./course/overview.js"),
   course_list: () => import("./course/filter.js"),
   experiment: () => import("./experiment/experiment.js"),

@@ -78,7 +78,7 @@ def test_the_first_answer_is_kept_and_counts_as_progress(page):
 
 
 def test_a_picture_that_fails_to_load_says_so_and_can_be_retried(page):
-    page.route("**/trace/**", lambda route: route.fulfill(status=503), times=1)
+    page.route("**/learn/*/trace/**", lambda route: route.fulfill(status=503), times=1)
     page.goto(f"/learn/{CONCEPT}/")
     expect(page.locator(".live-waiting")).to_contain_text("still starting or busy")
     page.get_by_role("button", name="Try again").click()
@@ -138,6 +138,7 @@ def test_the_static_site_plays_keeps_progress_and_says_what_needs_a_server(page,
     page.locator(".story-title").last.click()
     expect(page.locator(".story-offer")).to_be_visible()
     found = list(barriers(page))
+    page.set_viewport_size({"width": 1440, "height": 900})
     page.locator(".story-back").click()
     expect(page.locator("[data-scenario].done")).to_have_count(1)
     expect(page.locator(".predict-result")).to_contain_text("Correct.")

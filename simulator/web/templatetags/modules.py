@@ -9,7 +9,7 @@ from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
 from simulator.web.browser_modules import with_imports
-from simulator.web.system_modules import ADAPTERS, STAGES, system_entry, system_file
+from simulator.web.system_modules import STAGES, system_entry, system_file
 
 register = template.Library()
 MAIN = "distviz/main.js"
@@ -32,7 +32,7 @@ def preload_stage(key: str, kernel: str, editable: bool = False) -> SafeString:
 @register.simple_tag
 def preload_concept(key: str, kernel: str) -> SafeString:
     """Preload links for a concept page whose live picture shows the system `key`, and the system's stylesheet."""
-    entries = filter(None, [MAIN, "distviz/course/concept.js", ADAPTERS[kernel], system_entry(key)])
+    entries = filter(None, [MAIN, "distviz/course/concept.js", STAGES[kernel], system_entry(key)])
     return _preloads(*with_imports(*entries)) + _stylesheet(key, "stage")
 
 

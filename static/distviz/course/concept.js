@@ -15,8 +15,8 @@ import { openProgress, recordAnswer } from "./progress.js";
 import { Question } from "./question.js";
 import { fetchTrace } from "./trace_file.js";
 
-/** The page's entry point for `adapter`, the adapter of the system's kernel (stage/adapters.js). */
-export function starter(adapter) {
+/** The page's entry point for the module of the kernel's stage, of which it uses only the adapter (stage/adapters.js). */
+export function starter({ adapter }) {
   return { start: (root, data, own) => start(root, data, withOwn(adapter, own)) };
 }
 
