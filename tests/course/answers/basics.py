@@ -15,11 +15,11 @@ def distributed_system(run):
 
 
 def system_layers(run):
-    assert total(run, "failed", 0, 10) == 0 and total(run, "failed") == 60
+    assert total(run, "failed", 0, 10) == 0 and total(run, "failed", 10, 25) == 60
     assert not node(run, "ledger-1", 13.5).get("leads") and node(run, "ledger-1", 14.5)["leads"]
     assert node(run, "ledger-0", 24.5)["state"] == "down" and node(run, "ledger-0", 25.5)["state"] == "up"
-    early, late = total(run, "failed", 10, 15), total(run, "failed", 15)
-    return {"hidden": early + late == 0, "repair": late > 0, "briefly": early > 0 and late == 0 < total(run, "ok", 15)}
+    early, late = total(run, "failed", 10, 15), total(run, "failed", 15, 25)
+    return {"hidden": early + late == 0, "repair": late > 0, "briefly": early > 0 and late == 0 < total(run, "ok", 14)}
 
 
 def message_passing(run):
@@ -61,15 +61,16 @@ def microservices(run):
 def critical_path(run):
     before, after = mean_latency_ms(operations(run, 2, 10)), mean_latency_ms(operations(run))
     assert near(before, 50) and near(after, 100) and component(run, "geo", 19)["longest_queue"] > component(run, "geo", 10)["longest_queue"]
-    return {"same": near(after, before), "adds": 10 < after - before < 100, "six": after > 4 * before}
+    return {"same": near(after, before), "adds": 1.2 * before < after < 4 * before, "six": after > 4 * before}
 
 
 def fan_out(run):
-    calls = requests(run)
+    calls = requests(run, 0)
     is_slow = calls.depart_ns - calls.start_ns > 460 * MS
     share = len(set(calls.k[is_slow])) / len(set(calls.k))
     assert near(is_slow.mean(), 0.01, 0.25) and near(share, 1 - 0.99**100, 0.15)
-    return {"one": share < 0.03, "ten": near(share, 0.1, 0.5), "most": share > 0.5}
+    p99 = run.summary_at(run.until_ns)["latency_ms"]["p99"]
+    return {"same": near(p99, 460, 0.2), "longer": near(p99, 900), "sum": p99 >= 10_000}
 
 
 def message_queue(run):

@@ -33,11 +33,10 @@ def crash_failure(run):
 
 def timeout(run):
     rows = Requests.of(run)
-    finished = rows.where((rows.depart_ns > run.pause_ns) & (rows.depart_ns <= run.until_ns))
-    assert near(sum(queues(run, 25)), 700) and near(len(finished), 1000)
-    assert near(np.median(finished.start_ns - finished.at_server_ns), 3 * S, 0.15)
-    busy, in_time = samples(run, "busy").mean(), total(run, "ok")
-    return {"wasted": busy == 20 and in_time == 0, "skip": in_time > 0, "idle": busy < 10}
+    finished = rows.where((rows.depart_ns > 23 * S) & (rows.depart_ns <= run.until_ns))
+    assert total(run, "failed", 15, 17) == 0 and near(len(requests(run)) / 8, 270) and near(len(finished), 400)
+    busy, in_time = samples(run, "busy", 23).mean(), total(run, "ok", 23) / len(finished)
+    return {"wasted": busy == 20 and in_time < 0.02, "skip": in_time > 0.5, "idle": busy < 10}
 
 
 def grey_failure(run):
@@ -98,7 +97,7 @@ def disaster_recovery(run):
     assert not node(run, "database-1", 11.5).get("leads") and node(run, "database-1", 12.5)["leads"]
     assert node(run, "database-0", 24.5)["state"] == "down"
     is_down = total(run, "ok", 10.2, 11.8) == 0
-    return {"never": not is_down, "failover": is_down and total(run, "failed", 12.5) == 0, "zone": total(run, "ok", 11, 25) == 0}
+    return {"never": not is_down, "failover": is_down and total(run, "failed", 12.5, 25) == 0, "zone": total(run, "ok", 11, 25) == 0}
 
 
 def crash_recovery(run):
@@ -116,13 +115,12 @@ def checkpoint(run):
     return {"start": after["round"] == 0, "round": after["round"] == 2 and kept == 0, "middle": after["round"] == 2 and kept == 7}
 
 
-def idempotency(run):
-    parts = [part | {"remembers": False} if part["name"] == "payment" else part for part in run.document.config["parts"]]
-    [without_keys] = simulate(with_config(run.document, {"parts": parts}))["breaches"]
-    assert without_keys["property"] == "once" and 14 * S < without_keys["at_ns"] < 14.2 * S
-    twice = bool(run.summary["breaches"])
-    repeated = component(run, "payment", 17)["answered"] > component(run, "orders", 17)["answered"] + 2
-    return {"twice": twice, "once": repeated and not twice, "single": not repeated}
+def idempotency(with_keys, without_keys):
+    lanes = (with_keys, without_keys)
+    assert all(component(run, "payment", 17)["answered"] > component(run, "orders", 17)["answered"] + 2 for run in lanes)
+    assert not any(run.summary_at(run.pause_ns)["breaches"] for run in lanes)
+    twice = [any(row["property"] == "once" for row in run.summary_at(run.until_ns)["breaches"]) for run in lanes]
+    return {"both": all(twice), "without": twice == [False, True], "neither": not any(twice)}
 
 
 def fault_injection(run):
@@ -167,7 +165,8 @@ def rolling_update(run):
 
 def canary_release(run):
     paused, ended = run.summary_at(run.pause_ns), run.summary_at(run.until_ns)
-    assert (metric(paused, "ever_broken"), metric(paused, "installing"), metric(ended, "updated")) == (0, 10, 0)
+    assert (metric(paused, "ever_broken"), metric(paused, "installing"), metric(run.summary_at(100 * S), "updated")) == (0, 10, 0)
+    assert metric(ended, "installing") == 0 and metric(run.summary_at(61 * S), "installing") == 10
     assert metric(simulate(with_config(run.document, {"updates": {"first_share": 1}})), "ever_broken") == 115
     broken = metric(ended, "ever_broken")
     assert broken == metric(run.summary, "ever_broken") == 5

@@ -2,8 +2,6 @@
 
 from collections import Counter
 
-import numpy as np
-
 from tests.course.traffic import near, node, queues, requests, total
 
 
@@ -32,12 +30,13 @@ def reverse_proxy(run):
 def tail_latency(steady, pausing):
     before, after = ([requests(run).latency_ms(percentile) for percentile in (50, 99)] for run in (steady, pausing))
     assert all(map(near, [*before, *after], [10, 70, 11, 200]))
-    median, tail = np.divide(after, before)
-    return {"little": tail < 1.2, "tail": median < 1.2 and tail > 2, "both": median > 2 and tail > 2}
+    growth = after[1] / before[1]
+    return {"same": growth < 1.01, "little": 1.01 <= growth < 1.2, "tail": growth > 2}
 
 
 def hardware_and_software_load_balancers(software, hardware):
-    assert near(requests(software, 9).latency_ms(50), 1600) and near(requests(hardware, 9).latency_ms(50), 8, 0.15)
+    assert near(node(software, "balancer-0", 10)["inside"], 830, 0.02) and near(total(hardware, "failed"), 780, 0.02)
+    assert near(requests(software, 9).latency_ms(50), 1600)
     assert len(requests(software).failed) == 0 and near(len(requests(hardware).failed) / len(requests(hardware)), 1 / 7)
     assert all(near(run.summary_at(run.until_ns)["utilisation"], 0.5) for run in (software, hardware))
     proxy, appliance = (node(run, "balancer-0", 10) for run in (software, hardware))
@@ -54,9 +53,10 @@ def least_connections(run):
 
 
 def latency_aware_load_balancing(counting, timing):
-    least, ewma = (len(requests(run).to("server-9")) for run in (counting, timing))
+    least, ewma = (len(requests(run, 0).to("server-9")) for run in (counting, timing))
     assert (least, ewma) == (109, 61) and near(requests(counting).latency_ms(99), 640) and near(requests(timing).latency_ms(99), 540)
-    return {"least": least < 0.9 * ewma, "same": near(least, ewma), "ewma": ewma < 0.9 * least}
+    ratio = requests(timing).latency_ms(99) / requests(counting).latency_ms(99)
+    return {"least": ratio > 1.1, "same": near(ratio, 1), "ewma": ratio < 0.9}
 
 
 def sticky_sessions(run):
@@ -89,7 +89,7 @@ def connection_pool(run):
 
 
 def hedged_request(plain, hedging):
-    before, attempts = requests(plain), requests(hedging)
+    before, attempts = requests(plain, 0), requests(hedging, 0)
     assert near(before.latency_ms(50), 11) and near(before.latency_ms(99), 200)
     p99, load = hedging.summary_at(hedging.until_ns)["latency_ms"]["p99"], len(attempts) / len(before)
     assert near(p99, 95) and sum(attempts.attempt == 0) == len(before)
@@ -99,7 +99,7 @@ def hedged_request(plain, hedging):
 
 def head_of_line_blocking(fifo, sharing):
     in_order, shared = requests(fifo), requests(sharing)
-    assert near(in_order.latency_ms(99), 3200) and near(shared.latency_ms(99), 250)
+    assert near(in_order.latency_ms(99), 3000) and near(shared.latency_ms(99), 250)
     assert near(shared.latency_ms(100) / in_order.latency_ms(100), 2)
     ratio = shared.latency_ms(99) / in_order.latency_ms(99)
     return {"fifo": ratio > 1.1, "sharing": ratio < 0.9, "same": near(ratio, 1)}

@@ -15,7 +15,7 @@ def horizontal_scaling(small, large):
 
 def vertical_scaling(small, large):
     on_small, on_large = (requests(run).latency_ms(50) for run in (small, large))
-    assert near(on_small, 360) and near(on_large, 160)
+    assert near(requests(small).latency_ms(99), 1300) and near(requests(large).latency_ms(99), 300) and on_large < on_small / 2
     return {"small": on_small < 0.9 * on_large, "same": near(on_small, on_large), "large": on_large < 0.9 * on_small}
 
 
@@ -55,7 +55,7 @@ def flash_crowd(run):
 
 
 def backpressure(run):
-    rate = len(requests(run, 22)) / 8
+    rate = len(requests(run, 22, 30)) / 8
     assert near(len(requests(run, 10, 20)) / 10, 160) and near(rate, 110, 0.05) and samples(run, "in_system").max() <= 200
     growth = (sum(queues(run, 30)) - sum(queues(run, 25))) / 5
     return {"grow": growth > 25, "fail": total(run, "failed") > 0, "slow": rate < 130 and growth < 5}
@@ -82,7 +82,7 @@ def autoscaling(run):
 def circuit_breaker(run):
     assert [metric(run.summary_at(t_ns), "breaker_openings") for t_ns in (run.pause_ns, run.until_ns)] == [1, 2]
     calls = node(run, "recommendations-0", 19)["waiting"] - node(run, "recommendations-0", 12)["waiting"]
-    assert calls == 3 and total(run, "failed") == 0
+    assert (node(run, "recommendations-0", 12)["waiting"], calls) == (29, 3) and total(run, "failed") == 0
     return {"none": calls == 0, "few": 0 < calls < 10, "many": calls >= 100}
 
 

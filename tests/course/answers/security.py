@@ -29,13 +29,14 @@ def authentication(run):
 
 def man_in_the_middle_attack(run):
     summary = run.summary_at(run.until_ns)
-    assert all(metric(summary, key) > 0 for key in ("forged", "changed", "twice"))
+    assert not run.summary_at(run.pause_ns)["breaches"] and all(metric(summary, key) > 0 for key in ("forged", "changed", "twice"))
     failed, retries = total(run, "failed"), metric(summary, "retries")
     return {"errors": failed > 0, "retries": failed == 0 and retries > 0, "nothing": failed == retries == 0}
 
 
 def byzantine_fault(run):
     summary = run.summary_at(run.until_ns)
+    assert not run.summary_at(run.pause_ns)["breaches"]
     forged, reads = metric(summary, "lying"), summary["operations"]["ok"]
     assert (forged, reads) == (139, 559) and summary["breaches"][0]["node"] == "catalogue-3"
     return {"right": forged == 0, "errors": summary["operations"]["fail"] > 0, "forged": near(forged / reads, 0.25)}
@@ -55,7 +56,7 @@ def syn_flood(run):
 
 
 def slowloris(run):
-    taken = [node(run, "gateway-0", t_s)["taken"] for t_s in range(15, 36)]
+    taken = [node(run, "gateway-0", t_s)["taken"] for t_s in range(15, 33)]
     assert total(run, "honest_failed", 10, 60) == 0
     return {"same": max(taken[:13]) == 60, "later": max(taken[13:]) == 60, "never": max(taken) < 60 and near(mean(taken), 20, 0.2)}
 
@@ -77,5 +78,5 @@ def rate_limiting(run):
 def replay_attack(run):
     summary = run.summary_at(run.until_ns)
     replayed, falsified = metric(summary, "twice"), metric(summary, "forged") + metric(summary, "changed")
-    assert (replayed, metric(summary, "refused")) == (10, 20)
+    assert (replayed, metric(summary, "refused")) == (10, 20) and not run.summary_at(run.pause_ns)["breaches"]
     return {"none": replayed + falsified == 0, "resent": replayed > 0 and falsified == 0, "all": replayed > 0 and falsified > 0}
