@@ -12,7 +12,7 @@ COUNTERS = {
 }
 """Labels in the inspector and the transport bar, other than gauge titles."""
 HEADLINES = {
-    "consumer lag": "lag", "offline partitions": "offline", "under-replicated": "under_replicated", "lost": "lost",
+    "consumer lag": "committed_lag", "offline partitions": "offline", "under-replicated": "under_replicated", "lost": "lost",
     "being replicated": "replicating", "divergent keys": "divergent", "mean age": "age", "connected": "connected",
     "dropped": "dropped", "readings dropped": "dropped", "sent": "traffic", "privacy budget used": "epsilon", "maps": "maps_done",
     "reducers": "reduces_done", "caught up": "lag_gone_in", "speculative attempts": "copies",
@@ -31,7 +31,7 @@ SENTENCES = {
     "accuracy": [rf"[Aa]ccuracy (?:is|has fallen from {NUMBER} % to) ({NUMBER} %)"],
     "maps_done": [rf"({NUMBER}) of {NUMBER} map tasks"],
     "reduces_done": [rf"({NUMBER}) of {NUMBER} reduce tasks"],
-    "lag": [rf"[Cc]onsumer lag is ({NUMBER})"],
+    "committed_lag": [rf"[Cc]onsumer lag is ({NUMBER})"],
     "offline": [rf"({NUMBER}) partitions? \w+ offline"],
     "under_min_isr": [rf"({NUMBER}) partitions? \w+ below min"],
     "under_replicated": [rf"({NUMBER}) \w+ \w+ under-replicated"],
@@ -90,7 +90,7 @@ def _replicated_log(lane):
     names = {at["text"] for at in lane["canvas"] if re.fullmatch(r"t\d+-\d+", at["text"])}
     lags = [next((text for text in _line(lane, name) if text.startswith("lag ")), None) for name in names]
     if "consumer lag" in lane["headline"] and lags and all(lags):
-        yield "lag", "sum of the rows", sum(int(value_of(text)) for text in lags)
+        yield "committed_lag", "sum of the rows", sum(int(value_of(text)) for text in lags)
 
 
 def _sharded_files(lane):

@@ -131,7 +131,11 @@ def _log(nodes, config, _t_ns):
         return {}
     partitions = leading[0]["partitions"]
     counts = {"offline": sum(partition["leader"] is None for partition in partitions.values())}
-    brokers, lag = {node["id"]: node for node in _of(nodes, "broker", ("up",))}, 0
+    brokers, lag, committed_lag = {node["id"]: node for node in _of(nodes, "broker", ("up",))}, 0, 0
+    if config["consumers"]["protocol"] == "none":
+        stored = [node["committed"] for node in nodes if node["id"].startswith("consumer")]
+    else:
+        stored = [node["offsets"].get("group-0", {}) for node in brokers.values() if "group-0" in node["groups"]]
     for name in [name for name in partitions if not name.startswith("__")]:
         leader = brokers.get(f"broker-{partitions[name]['leader']}")
         positions = [node["positions"][name] for node in _of(nodes, "consumer", RUNNING) if node["positions"].get(name, -1) >= 0]
@@ -140,7 +144,9 @@ def _log(nodes, config, _t_ns):
         if config["consumers"]["groups"] > 1 or leader.get("log_starts", {}).get(name, 0) > positions[0]:
             return counts
         lag += max(0, leader["high_watermarks"][name] - positions[0])
-    return counts | {"lag": lag}
+        committed = max([offsets[name] for offsets in stored if name in offsets], default=positions[0])
+        committed_lag += max(0, leader["high_watermarks"][name] - committed)
+    return counts | {"lag": lag} | ({"committed_lag": committed_lag} if stored else {})
 
 
 def _edge(nodes, _config, t_ns):

@@ -28,7 +28,8 @@ def scenario(config, actions=(), duration_s=3):
 def partitions(count, consumers=3):
     """Each partition gets a record every 120 ms or less, and consumer-1 crashes at 1 s."""
     producers = {"partitioner": "round_robin", "between": {"law": "constant", "delay_ms": 10}, "linger_ms": 100}
-    config = {"topics": {"partitions": count, "replication_factor": 3}, "producers": producers, "consumers": {"count": consumers}}
+    config = {"topics": {"partitions": count, "replication_factor": 3}, "producers": producers,
+              "consumers": {"count": consumers, "commit_s": 0.2}}
     return scenario(config, [(1, "crash", "consumer-1")], 2)
 
 
@@ -81,6 +82,14 @@ def end_of(broker, name):
     return max([batch["base"] + batch["records"] for batch in broker["logs"][name]], default=0)
 
 
+def assert_lag_adds_up(texts):
+    """A panel's lag is its high watermark minus its committed offset or, without one, its position. Returns the lag."""
+    (lag,), (mark,) = numbers(texts, "lag #"), numbers(texts, "high watermark #")
+    (start,) = numbers(texts, "committed (?:offset )?#") or numbers(texts, "position #")
+    assert lag == max(0, mark - start), texts
+    return lag
+
+
 def check_replicas(picture, panel, nodes):
     """Every row has its broker's name and role, and a cell for each of its records from the axis's break on."""
     name = panel["name"]
@@ -113,16 +122,48 @@ def test_replicas_offsets_and_lag_match_the_trace(page, site, key, times):
             texts = texts_in(picture, panel)
             assert numbers(texts, "position #") == [consumer["positions"][panel["name"]]]
             assert numbers(texts, "committed offset #") == [consumer["committed"][panel["name"]]]
+            assert_lag_adds_up(texts)
 
 
 @pytest.mark.parametrize("count", [3, 12, 40])
 def test_lags_of_partitions_and_of_consumers_add_up_to_the_metric(page, site, count):
     log = Log(page, site, FakeCluster(partitions(count)))
-    picture, lag = log.drawn(1.9), log.metrics(1.9)["lag"]
+    picture, lag = log.drawn(1.9), log.metrics(1.9)["committed_lag"]
     by_partition = {panel["name"]: found for panel in picture["panels"] if (found := numbers(texts_in(picture, panel), "lag #"))}
     by_consumer = [numbers(texts_in(picture, picture["nodes"][f"consumer-{nth}"]), "lag #")[0] for nth in range(3)]
     assert len(by_partition) == count and sum(found for (found,) in by_partition.values()) == sum(by_consumer) == lag > 20
     assert max(by_consumer) == by_consumer[1]
+
+
+@pytest.mark.parametrize("protocol", ["none", "classic", "consumer"])
+def test_lag_between_commits_is_measured_from_the_committed_offset_and_is_healthy(page, site, protocol):
+    """500 records per second are processed at once, but committed only every 5 s."""
+    config = {"topics": {"partitions": 1}, "producers": {"between": {"law": "constant", "delay_ms": 2}, "linger_ms": 200},
+              "consumers": {"protocol": protocol, "reset": "earliest"}, "coordinators": {"first_wait_s": 0}}
+    log = Log(page, site, FakeCluster(scenario(config, duration_s=12)))
+    page.evaluate("() => import('/tests/front/frame_reader.js').then((reader) => (window.reader = reader))")
+    lags = []
+    for at_s in (0.95, 9.5, 10.9):
+        picture, metrics = log.drawn(at_s), log.metrics(at_s)
+        lags.append(assert_lag_adds_up(texts_in(picture, picture["panels"][0])))
+        assert numbers(texts_in(picture, picture["nodes"]["consumer-0"]), "lag #") == [lags[-1]] == [metrics["committed_lag"]]
+        assert metrics["lag"] < 200 and (lags[-1] < 100 or f"{lags[-1]:,}" not in words(picture)), "no heap"
+        frame = page.evaluate("(t_ns) => reader.loaded().then(() => reader.paused(t_ns, false))", round(at_s * S))
+        (lane,) = frame["lanes"]
+        assert lane["headline"]["consumer lag"] == f"{lags[-1]:,}" and "caught up" not in lane["headline"]
+        assert frame["status"].startswith("Healthy") and f"consumer lag is {lags[-1]:,}" in frame["status"]
+        expect(page.locator(".lane-headline .warn")).to_have_count(0)
+    assert lags[1] > 2000 and lags[2] < 600
+
+
+def test_lag_adds_up_while_the_leader_changes(page, site):
+    """The controller's new leader learns of its election only after the slow network has delivered the metadata."""
+    config = {"network": {"delay": {"law": "constant", "delay_ms": 60}}, "topics": {"partitions": 1, "replication_factor": 3},
+              "brokers": {"session_s": 1, "heartbeat_s": 0.2}, "consumers": {"commit_s": 1}}
+    log = Log(page, site, FakeCluster(scenario(config, [(2.5, "crash", "broker-0")], 5)))
+    for step in range(48, 96):
+        picture = log.drawn(step / 20)
+        assert_lag_adds_up(texts_in(picture, picture["panels"][0]))
 
 
 @pytest.mark.parametrize(("key", "acks", "before_s", "after_s"), [
@@ -262,3 +303,6 @@ def test_run_stored_by_an_earlier_engine_is_drawn(page, site, tmp_path):
         texts = texts_in(picture, panel)
         assert leader["id"] in texts and numbers(texts, "high watermark #") == [leader["high_watermarks"][panel["name"]]]
     assert len(picture["panels"]) == 3
+    page.evaluate("() => import('/tests/front/frame_reader.js').then((reader) => (window.reader = reader))")
+    (lane,) = page.evaluate("() => reader.loaded().then(() => reader.paused(25e7, false))")["lanes"]
+    assert lane["headline"]["consumer lag"] == str(sum(assert_lag_adds_up(texts_in(picture, panel)) for panel in picture["panels"]))

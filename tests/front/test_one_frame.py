@@ -145,8 +145,8 @@ def test_older_run_shows_last_sample_with_note_and_no_epsilon_without_noise(page
 
 
 MOMENTS = {
-    "log-group-one-dies": ((60, 110), "lag", {"headline", "inspector", "transport", "status", "recount"}),
-    "log-first-records": ((2.5, 4.1), "lag", {"sum of the rows", "headline", "inspector", "recount"}),
+    "log-group-one-dies": ((60, 110), "committed_lag", {"headline", "inspector", "transport", "status", "recount"}),
+    "log-first-records": ((2.5, 4.1), "committed_lag", {"sum of the rows", "headline", "inspector", "recount"}),
     "hdfs-lost-rack": ((900,), "dead", {"cards", "list", "inspector", "recount"}),
     "multi-paxos-leader-crash": ((1.2345,), "behind", {"inspector", "transport", "recount"}),
     "edge-uplink-hour": ((100.7, 2000.9), "oldest", {"inspector", "status", "recount"}),

@@ -34,6 +34,15 @@ def test_partition_state_comes_from_leader_and_consumers(ask):
     assert [(group["readers"][0]["id"], group["position"]) for group in partition["groups"]] == [("consumer-4", 1)]
 
 
+@pytest.mark.proof
+@pytest.mark.parametrize(("committed", "lag", "backlog"), [({}, 2, 2), ({"t0-0": 0}, 3, 2), ({"t0-0": 2}, 1, 1), ({"t0-0": 4}, 0, 0)])
+def test_lag_starts_at_the_committed_offset_or_else_the_position(ask, committed, lag, backlog):
+    there = nodes()
+    there[2]["fields"]["committed"] = committed
+    (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", there)
+    assert (partition["lag"], partition["backlog"], partition["groups"][0]["unprocessed"]) == (lag, backlog, 2)
+
+
 def test_leaderless_partition_shows_longest_remaining_log(ask):
     (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes(leader=None, isr=[]))
     assert partition["leader"] is None and partition["end"] == 4
@@ -48,8 +57,8 @@ def test_fully_expired_log_keeps_its_end_offset(ask):
 
 
 def test_the_headline_shows_the_gauges_and_leaves_out_unknown_ones(ask):
-    rows = ask(ENTRY, "headline", {"nodes": nodes(), "gauges": {"offline": None, "under_replicated": 1, "lag": 2}})
-    assert {row["key"]: row["value"] for row in rows} == {"under_replicated": "1", "lag": "2"}
+    rows = ask(ENTRY, "headline", {"nodes": nodes(), "gauges": {"offline": None, "under_replicated": 1, "committed_lag": 5, "lag": 2}})
+    assert {row["key"]: row["value"] for row in rows} == {"under_replicated": "1", "committed_lag": "5"}
 
 
 def test_headline_counts_offline_partitions(page, site):

@@ -135,6 +135,7 @@ def eligible_leader_replicas(run):
 def consumer_lag(run):
     lag, largest = at_end(run, "lag"), at_end(run, "lag_max")
     assert at_pause(run, "lag") < 500 and round(lag, -3) == 10_000 and round(largest, -2) == 100 * 25
+    assert at_pause(run, "committed_lag") < 500 and round(at_end(run, "committed_lag"), -3) == 10_000
     assert (at_pause(run, "unassigned"), at_end(run, "unassigned")) == (0, 4)
     return {"own": round(lag / largest) == 4, "nowhere": lag < 500, "all": round(lag / largest) == 12}
 
@@ -157,7 +158,7 @@ def at_most_once(run):
 
 
 def at_least_once(run):
-    assert (at_pause(run, "read"), at_end(run, "lag")) == (0, 1000)
+    assert (at_pause(run, "read"), at_end(run, "lag"), at_end(run, "committed_lag")) == (0, 1000, 1000)
     read, again = at_end(run, "read"), at_end(run, "read_again")
     return {"next": read == 1000 and not again, "same": (read, again) == (1000, 500), "nothing": read == 500}
 

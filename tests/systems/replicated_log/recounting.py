@@ -23,12 +23,16 @@ def size(name):
 
 
 class Recount:
-    """Runs a scenario. lags: (time, lag) after every change; samples: (time, gauges, lag at that time); figures: the summary's metrics."""
+    """Runs a scenario. lags: (time, lag) after every change; samples: (time, gauges, lag at that time); figures: the summary's metrics.
+
+    committed_lags: (time, committed lag) after every change.
+    """
 
     def __init__(self, document, seed=None):
         playing = prepare(document, seed)
         self.config = document.config
         self.nodes, self.lags, self.samples, self.operations = {}, [(0, 0)], [], {}
+        self.committed_lags = [(0, 0)]
         for segment in playing.segments():
             self._read(segment)
         self.figures = {row["key"]: row["value"] for row in playing._simulation.summary()["metrics"]}
@@ -50,6 +54,7 @@ class Recount:
             for node, field, value in instants[at_ns]:
                 self.nodes[node][field] = value
             self.lags.append((at_ns, sum(len(offsets) for offsets in self.backlog().values())))
+            self.committed_lags.append((at_ns, self.committed_lag()))
         acted = [row["at_ns"] for row in tables["actions"]]
         for nth, at_ns in enumerate(tables["samples"]["t_ns"]):
             if at_ns not in acted:
@@ -84,13 +89,21 @@ class Recount:
         if owners:
             owner = max(owners, key=lambda fields: fields["positions"][partition])
             return owner["positions"][partition], owner["fetch_positions"][partition]
+        known = self._committed(group, partition)
+        return max(known or [fields["resets"].get(partition, 0) for fields in members] or [0]), 0
+
+    def committed_lag(self):
+        """The offsets from each committed offset up to the high watermark; the backlog where nothing is committed."""
+        return sum(len(range(max(known), self.log(place[1])[1]) if (known := self._committed(*place)) else offsets)
+                   for place, offsets in self.backlog().items())
+
+    def _committed(self, group, partition):
         if self.config["consumers"]["protocol"] == "none":
-            stored = [fields["committed"] for fields in members]
+            stored = [fields["committed"] for fields in self._of("consumer") if fields["group"] == group]
         else:
             coordinators = [broker for broker in self._of("broker") if broker["up"] == "up" and group in broker["groups"]]
             stored = [broker["offsets"].get(group, {}) for broker in coordinators or self._of("broker")]
-        known = [offsets[partition] for offsets in stored if partition in offsets]
-        return max(known or [fields["resets"].get(partition, 0) for fields in members] or [0]), 0
+        return [offsets[partition] for offsets in stored if partition in offsets]
 
     def sent(self):
         """Record counts by the outcome of their send operation."""

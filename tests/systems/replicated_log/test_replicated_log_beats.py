@@ -81,14 +81,16 @@ CLAIMS = {
     "log-group-one-dies": (
         lambda at: at.shares == [4, 4, 4] and at.figures["lag_age"] < 1,
         lambda at: at.shares == [4, None, 4] and at.has(unassigned=4),
-        lambda at: at.shares == [6, None, 6] and at.figures["lag"] == pytest.approx(18_000, rel=0.02),
+        lambda at: at.shares == [6, None, 6] and at.figures["lag"] == pytest.approx(18_000, rel=0.02)
+        and at.figures["committed_lag"] == pytest.approx(18_000, rel=0.02),
         lambda at: at.figures["lag_age"] < 1 and at.figures["lag_worked_off"] == pytest.approx(45, rel=0.05)
         and 18_000 * 0.98 < at.figures["lag_peak"] < 18_000 + 2 * 500, anything),  # each survivor begins with a poll of 500
     "log-group-slow-handler": (
-        lambda at: at.in_hand(0) == 500 and at.has(lag=1000),
-        lambda at: at.consumers[0].standing == "out" and at.in_hand(0) == 500 and at.has(lag=1000),
-        lambda at: at.consumers[0].standing == "joining" and at.has(read=500, lag=1000),
-        lambda at: (at.consumers[0].tasks[0].start, at.in_hand(0)) == (0, 500) and at.has(lag=1000, lag_gone_in=None), anything),
+        lambda at: at.in_hand(0) == 500 and at.has(lag=1000, committed_lag=1000),
+        lambda at: at.consumers[0].standing == "out" and at.in_hand(0) == 500 and at.has(lag=1000, committed_lag=1000),
+        lambda at: at.consumers[0].standing == "joining" and at.has(read=500, lag=1000, committed_lag=1000),
+        lambda at: (at.consumers[0].tasks[0].start, at.in_hand(0)) == (0, 500)
+        and at.has(lag=1000, committed_lag=1000, lag_gone_in=None), anything),
     "log-group-joins": (
         lambda at: at.shares == [4, 4, 4], lambda at: at.shares == [4, 4, 4, 0], lambda at: at.shares == [4, 0, 4, 0] and at.in_hand(0),
         lambda at: at.shares == [3, 3, 3, 3] and round(at.figures["stopped"]) == 3, anything),

@@ -63,3 +63,4 @@ def test_offline_partition_records_are_lost_only_if_on_no_disk(kind, lost):
 def test_without_a_group_lag_is_unknown():
     figures = metrics(played({"topics": SAFE, "consumers": {"count": 0}}, 1))
     assert {figures[key] for key in ("lag", "lag_max", "lag_peak", "lag_gone_in", "lag_worked_off", "deleted_unread")} == {None}
+    assert figures["committed_lag"] is None

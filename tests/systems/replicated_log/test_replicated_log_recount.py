@@ -40,6 +40,9 @@ def checked(document, seed=None, groups=1):
     assert (figures["lag"], figures["lag_peak"]) == (recount.lags[-1][1], max(lag for _at_ns, lag in recount.lags))
     assert figures["lag_max"] == max(map(len, recount.backlog().values()))
     assert [(at_ns, gauges["lag"], lag) for at_ns, gauges, lag in recount.samples if gauges["lag"] != lag] == []
+    assert figures["committed_lag"] == recount.committed_lag()
+    for at_ns, gauges, _lag in recount.samples:
+        assert gauges["committed_lag"] == next(lag for when, lag in reversed(recount.committed_lags) if when <= at_ns), at_ns
     assert all((gauges["lag_gone_in"] == 0) == (lag == 0) == (gauges["lag_age"] == 0) for _at_ns, gauges, lag in recount.samples)
     assert [recount.samples[-1][1][key] for key in ("deleted_unread", "skipped")] == [figures["deleted_unread"], figures["skipped"]]
     if document.config["producers"]["transaction_ms"] is None:

@@ -32,9 +32,9 @@ UNSEEN = Seen({}, {}, None, ())
 
 
 class LagTracker:
-    """The lag of all groups.
+    """The position-based lag of all groups.
 
-    spans, positions, lags: see positions.py. total: the sum of the lags.
+    coordinators, spans, positions, lags: see positions.py. total: the sum of the lags.
     highest: the highest high watermark that each partition has had.
     worked_off_s: the time from the peak until processing had reduced it to the fraction CLEARED; None until then.
     read: records processed, repeats included.
@@ -43,7 +43,7 @@ class LagTracker:
 
     def __init__(self, world: World[Config]) -> None:
         self._world, self._brokers = world, world.of(BrokerState)
-        self._coordinators = None if world.options.consumers.protocol == "none" else self._brokers
+        self.coordinators = None if world.options.consumers.protocol == "none" else self._brokers
         self._seen: dict[str, Seen] = {}
         self._events: dict[str, tuple[object, object]] = {}
         self.spans = {partition: span(self._brokers, partition) for partition in partition_names(world.options)}
@@ -60,7 +60,7 @@ class LagTracker:
         self._peak_ns = 0
         self._removed = 0
         self.worked_off_s: float | None = None
-        for number in range(world.options.consumers.groups if self._coordinators else 0):
+        for number in range(world.options.consumers.groups if self.coordinators else 0):
             self._add_group(group_id(number))
         for consumer in world.of(ConsumerState):
             self._add_member(consumer)
@@ -108,7 +108,7 @@ class LagTracker:
             self._removed -= change
 
     def _locate(self, key: GroupPartition, worked: bool = False) -> None:
-        self.positions[key] = position(self.members[key[0]], self._coordinators, *key)
+        self.positions[key] = position(self.members[key[0]], self.coordinators, *key)
         self._update(key, worked)
 
     def _locate_unread(self) -> None:

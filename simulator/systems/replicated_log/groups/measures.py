@@ -11,13 +11,15 @@ from simulator.systems.replicated_log.broker.state import BrokerState
 from simulator.systems.replicated_log.config import Config
 from simulator.systems.replicated_log.groups import lag_metrics
 from simulator.systems.replicated_log.groups.classic_protocol import EMPTY, STABLE
+from simulator.systems.replicated_log.groups.committed_lag import committed_lag
 from simulator.systems.replicated_log.groups.history import group_history
 from simulator.systems.replicated_log.groups.lag import lag_tracker
 
 Metric = tuple[str, str, float | None, str]
 """A row of the run summary: (key, title, value, unit)."""
 
-LAG, LAG_MAX = N_("Consumer lag, all partitions"), N_("records-lag-max: highest lag of any partition")
+COMMITTED_LAG = N_("Consumer lag")
+LAG, LAG_MAX = N_("Unprocessed records, all partitions"), N_("records-lag-max: most unprocessed records in a partition")
 LAG_AGE = N_("Age of the oldest unprocessed record")
 UNASSIGNED = N_("Partitions without a running consumer")
 OUTCOMES = {
@@ -29,7 +31,7 @@ OUTCOMES = {
     lag_metrics.FILTERED: N_("Transaction markers and aborted records filtered out by consumers"),
     "processed": N_("Records processed, counted once per group"),
 }
-"""Together with the lag, these add up to the records below the high watermarks times the number of groups."""
+"""Together with the unprocessed records, these add up to the records below the high watermarks times the number of groups."""
 
 
 def metrics(world: World[Config]) -> list[Metric]:
@@ -44,11 +46,12 @@ def metrics(world: World[Config]) -> list[Metric]:
     for consumer, since in known.stopped_since.items():
         stopped[consumer] = stopped.get(consumer, 0) + now - since
     return [
+        ("committed_lag", COMMITTED_LAG, committed_lag(world), ""),
         ("lag_max", LAG_MAX, lag_metrics.largest(world), ""),
         ("lag", LAG, lag_metrics.total(world), ""),
         ("lag_age", LAG_AGE, lag_metrics.age_s(world), "s"),
-        ("lag_peak", N_("Peak consumer lag, all partitions"), lag.peak if lag.members else None, ""),
-        ("lag_worked_off", N_("Time to clear 98 % of the peak lag"), lag.worked_off_s, "s"),
+        ("lag_peak", N_("Peak of unprocessed records, all partitions"), lag.peak if lag.members else None, ""),
+        ("lag_worked_off", N_("Time to clear 98 % of the peak of unprocessed records"), lag.worked_off_s, "s"),
         ("lag_gone_in", N_("Estimated time to catch up, based on the last 10 s"), lag_metrics.catch_up_s(world), "s"),
         *[(key, title, outcomes[key] if lag.members else None, "") for key, title in OUTCOMES.items() if possible.get(key, True)],
         ("unassigned", UNASSIGNED, lag_metrics.unassigned(world), ""),
@@ -63,6 +66,7 @@ def metrics(world: World[Config]) -> list[Metric]:
 
 
 MEASURES = (
+    Measure("metrics.committed_lag", better=-1),
     *(Measure(f"metrics.{key}", better=-1) for key in ("lag_max", "lag", "lag_age", "lag_peak", "lag_worked_off", "lag_gone_in")),
     Measure("metrics.groups_stable", better=1), Measure("metrics.groups_rebalancing", better=-1),
     *(Measure(f"metrics.{key}", better=-1, grows=True)
@@ -76,6 +80,7 @@ def gauge(compute: Callable[[World[Config]], float | None]) -> Callable[[World[C
 
 
 GAUGES = {
+    "committed_lag": (COMMITTED_LAG, "", gauge(committed_lag)),
     "lag": (LAG, "", gauge(lag_metrics.total)),
     "lag_max": (LAG_MAX, "", gauge(lag_metrics.largest)),
     "lag_age": (LAG_AGE, "s", gauge(lag_metrics.age_s)),

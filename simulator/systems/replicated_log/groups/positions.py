@@ -1,7 +1,8 @@
-"""The definition of consumer lag. It uses only fields that are in the trace, so the browser computes the same number.
+"""The definition of position-based lag (unprocessed records). It uses only fields that are in the trace, so the browser agrees.
 
 The lag of a group in a partition is the distance from the group's position to the high watermark, without the records that retention
 deleted before they were fetched. Records that a consumer has polled count as lag until it has processed them.
+The lag that is measured from the committed offset is in committed_lag.py.
 """
 
 from collections.abc import Sequence
@@ -51,15 +52,18 @@ def position(members: Sequence[ConsumerState], coordinators: Sequence[BrokerStat
             owner, offset = member, own
     if owner is not None:
         return Position(offset, owner.fetch_positions.get(partition, offset), owner.id if owner.engine_state == "up" else None)
-    if coordinators is None:
-        stored = [member.committed for member in members]
-    else:
-        active = [broker for broker in coordinators if broker.engine_state == "up" and group in broker.groups]
-        stored = [broker.offsets.get(group, {}) for broker in active or coordinators]
-    offset = max([offsets.get(partition, -1) for offsets in stored], default=-1)
+    offset = max([offsets.get(partition, -1) for offsets in stored_offsets(members, coordinators, group)], default=-1)
     if offset < 0:
         offset = max([member.resets.get(partition, 0) for member in members], default=0)
     return Position(offset, offset)
+
+
+def stored_offsets(members: Sequence[ConsumerState], coordinators: Sequence[BrokerState] | None, group: str) -> list[dict[str, int]]:
+    """The copies of a group's committed offsets; the highest offset of a partition counts. The arguments are those of `position`."""
+    if coordinators is None:
+        return [member.committed for member in members]
+    active = [broker for broker in coordinators if broker.engine_state == "up" and group in broker.groups]
+    return [broker.offsets.get(group, {}) for broker in active or coordinators]
 
 
 def lag(log: Span, at: Position) -> int:

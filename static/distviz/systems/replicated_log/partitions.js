@@ -1,29 +1,33 @@
 // Reads the partitions from a frame: leaders, replicas, the latest records and consumer positions.
 
 /** [{name, leader: a broker's number or null, epoch, replicas, adding, isr, elr, batches: the latest ones, end, mark: the high watermark,
- *  groups: see `progressOf`, lag: the sum of their lags}] in the controller's order, without internal topics.
+ *  groups: see `progressOf`, lag, backlog: the sums over them}] in the controller's order, without internal topics.
  *  `config`: the run's, which also names groups without members. */
 export function partitionsOf(nodes, config = null) {
   const known = partitionMetadata(nodes);
   const brokers = new Map(nodes.filter(({ role }) => role === "broker").map((node) => [numberOf(node.id), node]));
   const declared = (config?.consumers?.protocol ?? "none") !== "none" ? Array.from({ length: config.consumers.groups }, (_, nth) => `group-${nth}`) : [];
+  const coordinators = declared.length ? [...brokers.values()].filter(({ fields }) => fields.offsets) : [];
   const members = new Map(declared.map((group) => [group, []]));
   for (const node of nodes.filter(({ role }) => role === "consumer")) members.set(node.fields.group, [...(members.get(node.fields.group) ?? []), node]);
   return Object.entries(known).filter(([name]) => !name.startsWith("__")).map(([name, state]) => {
-    const { batches, mark } = logOf(name, state, brokers);
+    const batches = batchesOf(name, state, brokers);
     const last = batches.at(-1);
     const source = sourceOf(name, brokers);
-    const groups = [...members].map(([group, consumers]) => progressOf([...brokers.values()], name, group, consumers, source));
+    const mark = source?.high_watermarks?.[name] ?? 0;
+    const groups = [...members].map(([group, consumers]) => progressOf(coordinators, name, group, consumers, source));
     return {
       name, leader: state.leader, epoch: state.leader_epoch, replicas: state.replicas, adding: state.adding ?? [], isr: state.isr, elr: state.elr,
-      batches, end: last ? last.base + last.records : mark, mark, groups, lag: groups.reduce((sum, { lag }) => sum + lag, 0),
+      batches, end: last ? last.base + last.records : mark, mark, groups, lag: sumOf(groups, "lag"), backlog: sumOf(groups, "backlog"),
     };
   });
 }
 
 /** A group's progress in a partition: {group, members, readers: the running members that have a position, furthest first,
- *  committed: undefined before the first commit, position, deleted: by retention, beyond the position, lag}.
- *  The lag is that of the gauge `lag`: records below the high watermark that the group has not processed and still can. */
+ *  committed: undefined before the first commit, position, deleted: by retention, beyond the position, and three counts}.
+ *  unprocessed: records below the high watermark that the group has not processed and still can (the gauge `lag`).
+ *  lag: the high watermark minus the committed offset; without one, `unprocessed` (the gauge `committed_lag`).
+ *  backlog: the part of the lag that is unprocessed. Only this indicates a problem, since the rest just waits for the next commit. */
 function progressOf(brokers, name, group, members, source) {
   const readers = members.filter(({ state, fields }) => (state === "up" || state === "paused") && fields.positions?.[name] >= 0)
     .sort((a, b) => b.fields.positions[name] - a.fields.positions[name]);
@@ -31,15 +35,19 @@ function progressOf(brokers, name, group, members, source) {
   const committed = committedOf(brokers, name, group, members);
   const position = reader?.positions[name] ?? committed ?? largest(members, ({ resets }) => resets?.[name]) ?? 0;
   const deleted = Math.max(0, (source?.log_starts?.[name] ?? 0) - Math.max(position, reader?.fetch_positions?.[name] ?? 0));
-  return { group, members, readers, committed, position, deleted, lag: Math.max(0, (source?.high_watermarks?.[name] ?? 0) - position - deleted) };
+  const mark = source?.high_watermarks?.[name] ?? 0;
+  const unprocessed = Math.max(0, mark - position - deleted);
+  const lag = committed === undefined ? unprocessed : Math.max(0, mark - committed);
+  return { group, members, readers, committed, position, deleted, unprocessed, lag, backlog: Math.min(lag, unprocessed) };
 }
 
-/** The committed offset according to the group coordinator, or to the consumers if no broker exposes offsets. */
-function committedOf(nodes, name, group, members) {
-  const brokers = nodes.filter(({ fields }) => fields.offsets?.[group]);
+export const sumOf = (items, key) => items.reduce((sum, item) => sum + item[key], 0);
+
+/** The committed offset according to the group coordinator, or to the consumers if no broker stores offsets. */
+function committedOf(brokers, name, group, members) {
   if (!brokers.length) return largest(members, ({ committed }) => committed?.[name]);
   const coordinators = brokers.filter(({ state, fields }) => state === "up" && fields.groups?.[group]);
-  return largest(coordinators.length ? coordinators : brokers, ({ offsets }) => offsets[group][name]);
+  return largest(coordinators.length ? coordinators : brokers, ({ offsets }) => offsets[group]?.[name]);
 }
 
 function largest(nodes, read) {
@@ -64,11 +72,10 @@ export function partitionMetadata(nodes) {
 }
 
 /** The leader's log, or without a leader, that of the most advanced replica. */
-function logOf(name, { leader, replicas }, brokers) {
+function batchesOf(name, { leader, replicas }, brokers) {
   const held = (leader === null ? replicas : [leader]).map((number) => brokers.get(number)?.fields).filter((fields) => fields?.logs?.[name]);
   const ends = held.map(({ logs }) => logs[name].at(-1)?.base ?? -1);
-  const found = held[ends.indexOf(Math.max(...ends))];
-  return { batches: found?.logs[name] ?? [], mark: found?.high_watermarks[name] ?? 0 };
+  return held[ends.indexOf(Math.max(...ends))]?.logs[name] ?? [];
 }
 
 /** The number in a node's id. */

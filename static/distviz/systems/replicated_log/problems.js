@@ -4,7 +4,7 @@ import { number } from "../../lib/format.js";
 import { t, tn } from "../../lib/text.js";
 import { countOf } from "./replicas.js";
 
-export const HIGH_LAG = 1000; // a consumer lag from which it is highlighted
+export const HIGH_LAG = 1000; // the backlog (see partitions.js) from which consumer lag is highlighted
 const OVERDUE_NS = 1e9; // how long a transaction may outlast its configured duration before it is reported
 
 const bad = (brief, text) => ({ tone: "bad", brief, text });
@@ -61,7 +61,7 @@ function consumption({ name, head, groups, skipped, repeated }, { config, t_ns }
   const open = head?.spans.find(({ kind }) => kind === "open");
   const age_ns = t_ns - open?.since_ns;
   const blocks = groups.length > 0 && config.consumers.isolation === "read_committed" && age_ns > 1e6 * config.producers.transaction_ms + OVERDUE_NS;
-  const unread = groups.find(({ readers, lag }) => lag > 0 && !readers.some(({ state }) => state === "up"));
+  const unread = groups.find(({ readers, unprocessed }) => unprocessed > 0 && !readers.some(({ state }) => state === "up"));
   const owner = unread?.members.find(({ state, fields }) => state !== "up" && fields.owned?.includes(name));
   const deleted = Math.max(0, ...groups.map((group) => (group.committed === undefined && !group.readers.length ? 0 : group.deleted)));
   const count = skipped && skipped.to - skipped.from;

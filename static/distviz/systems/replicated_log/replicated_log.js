@@ -4,18 +4,20 @@ import { number, three } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { refinements } from "../../trace/cluster.js";
 import { groupsOf } from "./consumer_groups.js";
-import { partitionsOf } from "./partitions.js";
+import { partitionsOf, sumOf } from "./partitions.js";
 import { signs } from "./picture/legend.js";
 import { HIGH_LAG } from "./problems.js";
 import { adapt as statusAdapter } from "./status.js";
 
 export { Picture } from "./picture/picture.js";
 
-// The lag gauge must equal the sum of the rows in the picture, also in runs that record gauges only at samples.
+// The lag gauges must agree with the rows in the picture, also in runs that record them only at samples or lack `committed_lag`.
 refinements.set("replicated_log", ({ nodes, gauges }, { config }) => ({
   gauges() {
-    const lags = partitionsOf(nodes, config).flatMap(({ groups }) => groups.map(({ lag }) => lag));
-    return lags.length ? { ...gauges(), lag: lags.reduce((sum, lag) => sum + lag, 0), lag_max: Math.max(...lags) } : gauges();
+    const groups = partitionsOf(nodes, config).flatMap((partition) => partition.groups);
+    if (!groups.length) return gauges();
+    const lag_max = groups.reduce((most, { unprocessed }) => Math.max(most, unprocessed), 0);
+    return { ...gauges(), committed_lag: sumOf(groups, "lag"), lag: sumOf(groups, "unprocessed"), lag_max };
   },
 }));
 
@@ -28,12 +30,13 @@ export function adapt(kernel) {
 /** The health of the partitions; see stage/adapters.js. */
 export function headline({ nodes, gauges }) {
   if (!partitionsOf(nodes).length) return [];
-  const counted = (key, title, tone, least = 0) => (Number.isFinite(gauges[key]) ? [{ key, title, value: number(gauges[key]), tone: gauges[key] > least ? tone : "" }] : []);
+  const counted = (key, title, tone) => (Number.isFinite(gauges[key]) ? [{ key, title, value: number(gauges[key]), tone: gauges[key] > 0 ? tone : "" }] : []);
+  const behind = Math.min(gauges.committed_lag, gauges.lag) > HIGH_LAG;
   return [
     ...counted("offline", t("offline partitions"), "bad").map((line) => ({ ...line, hint: t("This is the controller's view: the controller treats a crashed leader as alive until it fences that broker.") })),
     ...counted("under_replicated", t("under-replicated"), "warn"),
-    ...counted("lag", t("consumer lag"), "warn", HIGH_LAG),
-    ...(gauges.lag > HIGH_LAG && gauges.lag_gone_in !== 0 ? [{ key: "lag_gone_in", title: t("caught up"), value: prospect(gauges.lag_gone_in), tone: "" }] : []),
+    ...counted("committed_lag", t("consumer lag"), behind ? "warn" : ""),
+    ...(behind && gauges.lag_gone_in !== 0 ? [{ key: "lag_gone_in", title: t("caught up"), value: prospect(gauges.lag_gone_in), tone: "" }] : []),
     ...groupsOf(nodes).filter(({ phase }) => phase !== "Stable").map(({ name, phase }) => ({ key: name, title: name, value: phase, tone: "warn" })),
   ];
 }

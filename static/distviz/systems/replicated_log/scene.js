@@ -6,7 +6,7 @@ import { condition } from "../../marks/node.js";
 import { illsOf } from "../../trace/usual.js";
 import { groupsOf } from "./consumer_groups.js";
 import { missingRecords } from "./deliveries.js";
-import { partitionsOf } from "./partitions.js";
+import { partitionsOf, sumOf } from "./partitions.js";
 import { HIGH_LAG, problemsOf } from "./problems.js";
 import { replicasOf } from "./replicas.js";
 
@@ -24,8 +24,8 @@ export function sceneOf({ nodes, index, cut, links, t_ns }, { config, usual, del
       lost: config.producers.acks === "0" ? missingRecords(known, copies) : deliveries.lost(known, t_ns),
       skipped: skippedIn(known), repeated: deliveries.repeated(known, t_ns),
     };
-    const abandoned = known.groups.some(({ readers, members, lag }) => lag > 0 && !readers.length && members.some(({ state }) => state !== "up"));
-    return { ...partition, problems: problemsOf(partition, context), lagging: known.lag >= HIGH_LAG || abandoned };
+    const abandoned = known.groups.some(({ readers, members, backlog }) => backlog > 0 && !readers.length && members.some(({ state }) => state !== "up"));
+    return { ...partition, problems: problemsOf(partition, context), lagging: known.backlog >= HIGH_LAG || abandoned };
   });
   const shares = sharesOf(partitions);
   const cards = (role, describe) => nodes.filter((node) => node.role === role).map((node) => ({ node, lines: [], ...describe(node), ...healthOf(node, usual) }));
@@ -42,13 +42,13 @@ function skippedIn({ name, groups }) {
   return node && { from: node.fields.positions[name], to: node.fields.committed[name], node: node.id };
 }
 
-/** A consumer's id -> [{name, lag, lagging}] of its partitions. Each lag is counted once: for the furthest reader, else for the stopped owner. */
+/** A consumer's id -> [{name, lag, backlog, lagging}] of its partitions. Each lag is counted once: for the furthest reader, else for the stopped owner. */
 function sharesOf(partitions) {
   const shares = new Map();
   for (const { name, groups, lagging } of partitions) {
-    for (const { readers, members, lag } of groups) {
+    for (const { readers, members, lag, backlog } of groups) {
       const owners = readers.length ? readers : members.filter(({ fields }) => fields.owned?.includes(name)).sort((a, b) => (b.state === "up") - (a.state === "up")).slice(0, 1);
-      owners.forEach(({ id }, nth) => shares.set(id, [...(shares.get(id) ?? []), { name, lag: nth ? 0 : lag, lagging }]));
+      owners.forEach(({ id }, nth) => shares.set(id, [...(shares.get(id) ?? []), { name, lag: nth ? 0 : lag, backlog: nth ? 0 : backlog, lagging }]));
     }
   }
   return shares;
@@ -86,8 +86,8 @@ function producerCard({ fields: { standing, written = 0, acknowledged = 0, refus
 }
 
 function consumerCard({ fields: { standing, read = 0 } }, shares) {
-  const lag = shares.reduce((sum, share) => sum + share.lag, 0);
-  const lagging = lag >= HIGH_LAG || shares.some((share) => share.lagging && share.lag > 0);
+  const lag = sumOf(shares, "lag");
+  const lagging = sumOf(shares, "backlog") >= HIGH_LAG || shares.some((share) => share.lagging && share.backlog > 0);
   const names = shares.map(({ name }) => name);
   const lines = [
     names.length ? { text: t("owns {partitions}", { partitions: names.join(t(", ")) }), brief: tn("{count} partition", "{count} partitions", names.length, { count: number(names.length) }) } : { text: t("no partitions") },

@@ -17,7 +17,7 @@ const counted = (count) => ({ count: number(count) });
 
 function findings(context) {
   const { frame, service, faults } = context;
-  const { lag } = frame.gauges;
+  const { committed_lag: lag } = frame.gauges;
   const consumers = consumerFindings(context);
   return [
     ...availability(context), ...losses(frame.gauges), ...service, ...consumers, ...redundancy(context), ...faults,
@@ -64,7 +64,7 @@ function consumerFindings({ frame, store }) {
   const rebalancing = groupsOf(frame.nodes).find(({ phase, generation }) => /Rebalance$/.test(phase) && generation > (phase === "PreparingRebalance" ? 0 : 1));
   return [
     dead.length > 0 && finding(consumers.some(({ state }) => state === "up") ? FAILED : OUTAGE, t("{group} has no running consumer", { group: dead[0] || t("the topic") })),
-    consumers.length > 0 && frame.gauges.lag > 0 && (dead.length > 0 || isBehind(store, frame)) && finding(DEGRADED, lagText(store, frame)),
+    consumers.length > 0 && frame.gauges.lag > 0 && frame.gauges.committed_lag > 0 && (dead.length > 0 || isBehind(store, frame)) && finding(DEGRADED, lagText(store, frame)),
     !dead.length && rebalancing && finding(DEGRADED, t("{group} is rebalancing", { group: rebalancing.name })),
   ];
 }
@@ -76,12 +76,13 @@ function isBehind(store, { t_ns, nodes, gauges }) {
   return latched(store, t_ns, (at_ns) => switched(age(at_ns) >= BEHIND_S, !(age(at_ns) >= BEHIND_S / 2)));
 }
 
-/** A trend is reported only if the long and the short window agree on it. */
-function lagText(store, { t_ns, gauges: { lag } }) {
+/** A trend is reported only if the long and the short window agree on it. It is that of the unprocessed records, because the lag itself
+ *  rises between any two commits and drops at each. */
+function lagText(store, { t_ns, gauges: { lag: unprocessed, committed_lag: lag } }) {
   const long_ns = Math.max(TREND_NS, windowOf(store));
   const before = [long_ns, long_ns / 4].map((ago) => sampled(store, "lag", t_ns - ago));
-  if (before.every((earlier) => lag > earlier)) return t("consumer lag is {count} and growing", counted(lag));
-  return before.every((earlier) => lag < earlier) ? t("consumer lag is {count} and falling", counted(lag)) : t("consumer lag is {count}", counted(lag));
+  if (before.every((earlier) => unprocessed > earlier)) return t("consumer lag is {count} and growing", counted(lag));
+  return before.every((earlier) => unprocessed < earlier) ? t("consumer lag is {count} and falling", counted(lag)) : t("consumer lag is {count}", counted(lag));
 }
 
 /** See stage/adapters.js. */

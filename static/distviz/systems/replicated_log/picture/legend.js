@@ -25,7 +25,7 @@ const marks = () => [
   { draw: role("elr"), width: 34, text: t("eligible leader replica: out of sync, but has every committed record"), brief: t("eligible leader replica"), when: "elr" },
   { draw: marker(true), text: t("committed offset"), when: "consumed" },
   { draw: marker(false), text: t("consumer's position"), brief: t("position"), when: "consumed" },
-  { draw: (brush, x, y) => brush.rect(x, y - 2, 11, 4, brush.theme.accent, 0.5), text: t("lag: records not yet processed"), brief: t("lag"), when: "consumed" },
+  { draw: (brush, x, y) => brush.rect(x, y - 2, 11, 4, brush.theme.accent, 0.5), text: t("lag: from the committed offset to the high watermark"), brief: t("lag"), when: "consumed" },
   { draw: (brush, x, y) => brush.box({ x, y: y - 3.5, width: 11, height: 7 }, { fill: brush.theme.failedSoft, stroke: brush.theme.failed, radius: 0 }), text: t("skipped records"), when: "skipped" },
   { draw: cell("diverged"), text: t("missing from the leader"), when: "diverged" },
   { draw: cell("duplicate"), text: t("duplicate record"), when: "duplicate" },
