@@ -57,7 +57,7 @@ class Figures:
         owner = state.endpoints["component"][np.searchsorted(state.endpoints["first_op"], np.arange(len(state.ops)), "right") - 1]
         self._waits = np.isin(np.arange(len(parts)), owner[np.isin(state.ops["code"], WAITS)])
         applies = state.ops["code"] == Opcode.APPLY_EFFECT.value
-        self._applied_by = np.zeros((len(state.side_effects), len(parts)), np.int64)
+        self._applied_by = np.zeros((state.side_effects.shape[0], len(parts)), np.int64)
         self._applied_by[state.ops["operand"][applies], owner[applies]] = 1
         self._is_origin = _awaited_by_users(run).repeat(OUTCOME_SLOTS)
         self._last_diagnosis = {"bottleneck": -1, "bottleneck_resource": 0, "saturated": 0, "queued_at": -1}

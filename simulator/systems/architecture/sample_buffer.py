@@ -76,9 +76,9 @@ def _duplicates(state: State) -> Ints:
     history = state.side_effects
     repeated = np.flatnonzero(history["applied"] > 1)
     if not len(repeated):
-        return np.zeros(len(history), np.int64)
+        return np.zeros(history.shape[0], np.int64)
     at = np.divmod(repeated, history.shape[1])
-    return np.bincount(at[0], np.maximum(history["applied"][at] - history["undone"][at] - 1, 0), len(history)).astype(np.int64)
+    return np.bincount(at[0], np.maximum(history["applied"][at] - history["undone"][at] - 1, 0), history.shape[0]).astype(np.int64)
 
 
 def _attack_traffic(state: State, is_hostile: Bools) -> tuple[Ints, Ints, Ints]:
