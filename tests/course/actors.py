@@ -89,6 +89,11 @@ def values(run, replica, t_ns):
     return {key: version["value"] for key, version in run.state(replica, t_ns)["store"].items()}
 
 
+def numbers(*written):
+    """Written values as the picture labels them: "2.82" is #82."""
+    return [int(value.rpartition(".")[2]) for value in written]
+
+
 def holders(run, write, t_ns):
     """The replicas of the store that hold the value of a write."""
     return [replica for replica in nodes(run, "replica") if values(run, replica, t_ns).get(write["key"]) == write["value"]]

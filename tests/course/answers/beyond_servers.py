@@ -38,7 +38,7 @@ def cold_start(run):
 
     count = cold(end_ns) - cold(start_ns)
     assert round(len(invocations), -2) == 500 and round(count / len(invocations), 2) == 0.02
-    assert count == _environments(run, end_ns) - 4 and median(map(latency, invocations)) < 0.2 * S
+    assert count == _environments(run, end_ns) - 4 == 11 and median(map(latency, invocations)) < 0.2 * S
     early = cold(start_ns + 3 * S) - cold(start_ns)
     return {"most": count > len(invocations) / 2, "none": count == 0, "few": 0 < count < len(invocations) / 10 and early > count / 2}
 
@@ -156,7 +156,8 @@ def differential_privacy(run):
     assert round(run.state("server-0", run.pause_ns)["epsilon"], 1) == 2.5 and final["phase"] == "spent"
     assert (len(epsilons), round(epsilons[-1], 1), round(final["accuracy"], 2)) == (19, 7.9, 0.9)
     steps = [after - before for before, after in pairwise(epsilons)]
-    return {"constant": not any(steps), "grows": all(step > 0 for step in steps), "shrinks": any(step < 0 for step in steps)}
+    assert all(0 < step < epsilons[0] for step in steps)
+    return {"constant": len(epsilons) == 30, "grows": 3 < len(epsilons) < 30, "linear": len(epsilons) <= 3}
 
 
 def secure_aggregation(run):

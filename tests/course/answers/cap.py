@@ -13,6 +13,7 @@ from tests.course.actors import (
     leaders,
     messages,
     ms,
+    numbers,
     operations,
     revealed,
     seconds,
@@ -33,6 +34,7 @@ def cap_theorem(consistent, available):
     def outcome(run):
         write = last_write(run, "y")
         assert write["client"] == "client-2" and write["invoked_ns"] > run.document.actions[0].at_ns
+        assert numbers(values(run, "replica-3", run.pause_ns)["y"], write["value"]) == [53, 70]
         read = next(row for row in revealed(run, client="client-3", f="read", key="y") if row["invoked_ns"] > run.pause_ns)
         assert ms(latency(read)) < 10 if read["outcome"] == "ok" else ms(latency(read)) == 1000
         return "error" if read["outcome"] != "ok" else "old" if is_stale(run, read) else "new"
@@ -57,6 +59,7 @@ def split_brain(run):
 def pacelc(abd, dynamo):
     slow, fast = (mean(latency(write) for write in revealed(run, f="write", outcome="ok")) / 1e6 for run in (abd, dynamo))
     assert round(slow, -1) == 100 and abs(fast - 45) < 2.5 and not abd.document.actions
+    assert [len(revealed(run, f="write", outcome="ok")) + 1 for run in (abd, dynamo)] == [10, 24]
     return {"same": slow / fast < 1.5, "double": 1.5 <= slow / fast < 2.5, "sixfold": slow / fast > 4}
 
 
@@ -94,7 +97,7 @@ def lease(run):
 def distributed_lock(run):
     released = first_change(run, "replica-0", "leading", lambda leading: not leading)
     granted = first_change(run, "replica-1", "leading", bool)
-    assert seconds(granted.at_ns - released.at_ns) == 0.4
+    assert (seconds(released.at_ns), seconds(granted.at_ns)) == (2.6, 3.0)
     informed = any(run.story.knows(message.id) for message in messages(run, src="replica-0", dst="master-0")
                    if released.at_ns <= message.sent_ns < granted.at_ns)
     return {"gap": released.at_ns < granted.at_ns, "overlap": granted.at_ns < released.at_ns, "never": informed}

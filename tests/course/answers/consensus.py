@@ -90,6 +90,7 @@ def pre_vote(basic, checked):
     assert (deposed.src, basic.state("server-0", deposed.at_ns)["term"]) == ("server-4", 19)
     assert seconds(elected(basic)[0].at_ns - deposed.at_ns) == 0.2 and checked.state("server-4", checked.until_ns)["term"] == 1
     first, second = elected(basic), elected(checked)
+    assert basic.state(first[0].node, first[0].at_ns)["term"] == 20
     return {"neither": not first and not second, "without": first and not second, "both": first and second}
 
 
@@ -109,7 +110,7 @@ def check_quorum(run):
     [election] = elected(run)
     stepped_down = first_change(run, "server-0", "standing", lambda state: state != "leader")
     overlap_s = seconds((stepped_down.at_ns if stepped_down else run.document.actions[2].at_ns) - election.at_ns)
-    assert (election.node, overlap_s) == ("server-2", 0.1)
+    assert (election.node, seconds(election.at_ns), overlap_s) == ("server-2", 2.2, 0.1)
     return {"never": overlap_s <= 0, "briefly": 0 < overlap_s < 1, "throughout": stepped_down is None}
 
 
@@ -146,7 +147,7 @@ def snapshot(run):
 
 
 def membership_change(run):
-    [request] = [message for message in messages(run, kind="AddServer", dst="server-0") if message.at_ns < run.pause_ns]
+    [request] = [message for message in messages(run, kind="AddServer", dst="server-0") if is_revealed(run, message.at_ns)]
     added = first_change(run, "server-0", "members", lambda members: "server-3" in members)
     assert ms(added.at_ns - request.at_ns) == 42 and not run.state("server-3", run.pause_ns)["log"]
     caught_up = run.state("server-3", added.at_ns)["last_applied"] >= run.state("server-0", run.pause_ns)["commit_index"]

@@ -2,7 +2,6 @@
 
 from tests.course.actors import (
     changes,
-    first_change,
     holders,
     is_stale,
     last_write,
@@ -11,6 +10,7 @@ from tests.course.actors import (
     models,
     ms,
     nodes,
+    numbers,
     operations,
     revealed,
     seconds,
@@ -22,7 +22,7 @@ from tests.course.actors import (
 def linearizability(run):
     write, [read] = last_write(run, "x"), revealed(run, client="client-2", f="read", key="x")
     old = values(run, "replica-2", run.pause_ns)["x"]
-    assert write["client"] == "client-3" and old != write["value"]
+    assert write["client"] == "client-3" and numbers(old, write["value"]) == [99, 102]
     assert ms(read["invoked_ns"] - write["completed_ns"]) == 26 and ms(latency(read)) == 11
     path = [message.dst for message in messages(run, kind="Request") if message.body["number"] == read["id"]]
     assert path == ["replica-2", "replica-0"] and run.state("replica-0", run.pause_ns)["leading"]
@@ -34,6 +34,7 @@ def sequential_consistency(run):
     assert write["client"] == "client-1" and ms(read["invoked_ns"] - write["completed_ns"]) == 52 and ms(latency(read)) == 1
     assert len({row["client"] for row in operations(run, result=write["value"]) if row["completed_ns"] < run.pause_ns}) == 2
     assert models(run, run.until_ns) & {"linearizable", "sequential"} == {"sequential"}
+    assert numbers(read["result"], write["value"]) == [139, 141]
     caught_up = "replica-2" in holders(run, write, read["completed_ns"])
     return {"new": read["result"] == write["value"], "waits": caught_up, "old": is_stale(run, read)}
 
@@ -44,7 +45,9 @@ def causal_consistency(run):
     assert [sum(run.state(replica, run.pause_ns)["vector"][2:]) for replica in ("replica-0", "replica-1")] == [0, 36]
     arrival = next(message for message in messages(run, kind="Spread", src="replica-1", dst="replica-0") if message.at_ns > run.pause_ns)
     assert arrival.body["updates"][0]["version"]["value"] == write["value"]
-    shown, caught_up = stored(run, "replica-0", write), first_change(run, "replica-0", "vector", lambda vector: sum(vector[2:]) >= 36)
+    assert numbers(*(values(run, replica, run.until_ns)["a"] for replica in nodes(run, "replica"))) == [113, 152, 152, 152]
+    shown = next((event for event, store in changes(run, "replica-0", "store") if store.get("a", {}).get("value") == write["value"]), None)
+    caught_up = next(event for event, vector in changes(run, "replica-0", "vector") if sum(vector[2:]) >= 36)
     assert ms(caught_up.at_ns - arrival.at_ns) == 173
     return {"shows": shown and shown.id == arrival.id, "holds": shown == caught_up, "drops": shown is None}
 
@@ -54,7 +57,7 @@ def eventual_consistency(run):
     assert all(row["completed_ns"] < run.pause_ns for row in operations(run, f="write"))
     older = values(run, "replica-0", run.pause_ns)["x"]
     assert holders(run, write, run.pause_ns) == ["replica-1"] and values(run, "replica-2", run.pause_ns)["x"] == older
-    assert revealed(run, client="client-2", result=older)
+    assert revealed(run, client="client-2", result=older) and numbers(older, write["value"]) == [178, 184]
     assert seconds(max(stored(run, replica, write).at_ns for replica in ("replica-0", "replica-2")) - run.pause_ns) == 0.6
     final = {values(run, replica, run.until_ns)["x"] for replica in nodes(run, "replica")}
     return {"majority": final == {older}, "differ": len(final) > 1, "newest": final == {write["value"]}}
@@ -65,6 +68,7 @@ def session_guarantees(run):
     assert seconds(read["invoked_ns"] - write["completed_ns"]) == 0.1 and holders(run, write, run.pause_ns) == ["replica-2"]
     assert [message.dst for message in messages(run, kind="Fetch") if message.body["number"] == read["id"]] == ["replica-0"]
     [source] = operations(run, value=read["result"])
+    assert numbers(read["result"], write["value"]) == [114, 126]
     return {"own": source == write, "older": source["completed_ns"] < write["invoked_ns"], "error": read["outcome"] != "ok"}
 
 
@@ -82,6 +86,7 @@ def stale_read(run):
     stale = [read for read in operations(run, f="read", outcome="ok") if is_stale(run, read) and read["completed_ns"] <= run.until_ns]
     assert all(read["completed_ns"] > run.pause_ns for read in stale) and {read["client"] for read in stale} <= {"client-1"}
     servers = {run.state(read["client"], read["completed_ns"])["asking"] for read in stale}
+    assert numbers(stale[0]["result"], last_write(run, "x")["value"]) == [46, 40]
     return {"old-side": "server-0" in servers, "new-side": "server-1" in servers, "nobody": not stale}
 
 
@@ -91,6 +96,7 @@ def logical_clock(run):
     paused = run.state("replica-2", run.pause_ns)
     assert (paused["lamport"], before["lamport"], sum(before["vector"]) - sum(paused["vector"])) == (35, 43, 43)
     assert before["store"][write["key"]]["tag"]["counter"] > 36
+    assert numbers(before["store"]["z"]["value"], write["value"]) == [150, 155]
     stamp = run.state("replica-2", write["completed_ns"])["store"][write["key"]]["tag"]["counter"]
     return {"own": stamp == 36, "highest": stamp == 44, "total": stamp == 79}
 
@@ -99,6 +105,7 @@ def vector_clock(run):
     replicas = ("replica-1", "replica-2")
     assert [run.state(replica, run.pause_ns)["vector"] for replica in replicas] == [[19, 23, 0, 0], [0, 0, 18, 18]]
     assert run.state("replica-1", run.until_ns)["vector"] == [19, 23, 18, 18]
+    assert numbers(*(values(run, "replica-1", t_ns)["a"] for t_ns in (run.pause_ns, run.until_ns))) == [113, 127]
     first, second = (
         {version["value"] for event, store in changes(run, replica, "store") if event.at_ns <= run.pause_ns for version in store.values()}
         for replica in replicas
@@ -124,12 +131,14 @@ def conflict_resolution(run):
     assert all(values(run, replica, run.until_ns) == final for replica in nodes(run, "replica"))
     assert final == smaller | {"y": larger["y"]}
     latest = smaller if operations(run, f="write")[-1]["value"] in smaller.values() else larger
+    assert latest == smaller
     return {"majority": final == larger, "mix": final not in (larger, smaller), "latest": final == latest}
 
 
 def last_write_wins(run):
     first, second = (last_write(run, "x", client=client) for client in ("client-0", "client-4"))
     assert seconds(second["invoked_ns"] - first["invoked_ns"]) == 0.6
+    assert numbers(first["value"], second["value"]) == [452, 454]
     assert [len(holders(run, write, run.pause_ns)) for write in (first, second)] == [3, 2]
     assert len(holders(run, second, run.until_ns)) == 5 and not operations(run, client="client-4", result=first["value"])
     remaining = len(holders(run, first, run.until_ns))

@@ -12,6 +12,7 @@ from tests.course.actors import (
     metric,
     ms,
     nodes,
+    numbers,
     operations,
     revealed,
     seconds,
@@ -38,6 +39,7 @@ def replication(run):
     assert [message.src for message in messages(run, kind="Answer") if message.body["number"] == read["id"]] == ["replica-1"]
     [later] = revealed(run, client="client-0", f="write", key="y", outcome="info")
     assert holders(run, later, run.until_ns) == ["replica-0"]
+    assert numbers(write["value"], later["value"]) == [82, 84]
     kept, during = read["result"] == write["value"], read["completed_ns"] < healed_ns
     return {"lost": not kept, "later": kept and not during, "served": kept and during}
 
@@ -53,6 +55,7 @@ def primary_backup_replication(asynchronous, synchronous):
 def leaderless_replication(run):
     first, [second] = last_write(run, "z"), revealed(run, client="client-3", f="write", key="z")
     assert first["client"] == "client-0" and latency(second) < 3e6
+    assert numbers(first["value"], second["value"]) == [79, 80]
     succeeded, counts = second["outcome"] == "ok", [len(holders(run, write, run.until_ns)) for write in (first, second)]
     return {"diverges": succeeded and counts == [3, 2], "rejected": not succeeded, "replaces": succeeded and counts[0] == 0}
 
@@ -77,7 +80,8 @@ def replication_lag(run):
     [write] = revealed(run, client="client-0", f="write", outcome="ok")
     [primary_ns] = [event.at_ns for event, _ in changes(run, "replica-0", "store") if run.from_ns < event.at_ns <= run.pause_ns]
     for backup in ("replica-1", "replica-2"):
-        event = stored(run, backup, write)
+        event = next(event for event, _ in changes(run, backup, "store") if event.at_ns > run.pause_ns)
+        assert backup in holders(run, write, event.at_ns) and ms(write["completed_ns"] - primary_ns) == 1
         assert (ms(event.at_ns - primary_ns), ms(event.at_ns - write["completed_ns"])) == (3, 2)
         assert run.story.message(event.id).sent_ns == primary_ns
     count = len(holders(run, write, write["completed_ns"]))
@@ -85,11 +89,12 @@ def replication_lag(run):
 
 
 def chain_replication(run):
-    [write] = revealed(run, client="client-3", f="write", key="y", outcome="ok")
+    [write] = [row for row in operations(run, client="client-3", f="write") if row["invoked_ns"] < run.pause_ns < row["completed_ns"]]
     assert holders(run, write, run.pause_ns) == ["replica-0", "replica-1"]
+    assert numbers(write["value"]) == [12]
     assert [message.dst for message in messages(run, kind="Request") if message.body["number"] == write["id"]] == ["replica-0"]
     [reply] = [message for message in messages(run, kind="Answer") if message.body["number"] == write["id"]]
-    assert len(holders(run, write, reply.sent_ns)) == 3
+    assert len(holders(run, write, reply.sent_ns)) == 3 and is_revealed(run, reply.sent_ns)
     return {"head": reply.src == "replica-0", "middle": reply.src == "replica-1", "tail": reply.src == "replica-2"}
 
 
@@ -97,6 +102,7 @@ def read_repair(run):
     write, read = last_write(run, "y"), run.state("client-0", run.pause_ns)["read"]
     assert holders(run, write, run.pause_ns) == ["replica-2"] and set(read["asked"]) == {"replica-1", "replica-2"}
     assert holders(run, write, run.until_ns) == ["replica-1", "replica-2"]
+    assert numbers(values(run, "replica-1", run.pause_ns)["y"], write["value"]) == [28, 32]
     repairs = [message for message in messages(run, kind="Store", src="client-0") if message.body["number"] == read["number"]]
     assert all(is_revealed(run, message.sent_ns) for message in repairs)
     repaired = {message.dst for message in repairs}
@@ -105,6 +111,7 @@ def read_repair(run):
 
 def hinted_handoff(run):
     write = last_write(run, "z")
+    assert numbers(write["value"]) == [443]
 
     def has(replica, t_ns):
         hints = run.state(replica, t_ns)["hints"].values()
@@ -141,6 +148,7 @@ def data_loss(run):
     cut_ns, healed_ns = _partition(run)
     writes = [row for row in operations(run, client="client-0", f="write", outcome="ok") if cut_ns < row["invoked_ns"] < healed_ns]
     assert len(writes) == 6 and holders(run, writes[-1], run.pause_ns) == ["replica-0"]
+    assert {99, 101} <= set(numbers(*(write["value"] for write in writes)))
     [promoted, *_] = [event for event, leading in changes(run, "replica-1", "leading") if leading]
     assert round((run.pause_ns - promoted.at_ns) / 1e9) == 3 and first_change(run, "replica-0", "store", bool).src == "replica-1"
     elsewhere = {version["value"] for backup in ("replica-1", "replica-2") for _, store in changes(run, backup, "store")

@@ -11,6 +11,7 @@ from tests.course.actors import (
     metric,
     ms,
     nodes,
+    numbers,
     operations,
     revealed,
     seconds,
@@ -107,6 +108,8 @@ def distributed_transaction(run):
         [write] = prepared["writes"]
         assert (prepared["txn"]["client"], prepared["coordinator"]) == ("client-0", "replica-0")
         assert write["value"].startswith("+40" if replica == "replica-0" else "-40")
+        assert write["key"] == ("x" if replica == "replica-0" else "a")
+        assert values(run, replica, run.pause_ns) == values(run, replica, run.until_ns)
         assert first_change(run, replica, "prepared", lambda pending: not pending).at_ns > run.document.actions[1].at_ns
         return write["value"] in values(run, replica, run.until_ns)[write["key"]]
 
@@ -192,6 +195,8 @@ def read_committed(run):
     [reply] = [reply for reply in messages(run, kind="Peeked", src="replica-0", dst="client-0") if is_revealed(run, reply.at_ns)]
     value, waited = reply.body["version"]["value"], reply.sent_ns >= decided_ns
     previous = values(run, "replica-0", run.pause_ns)["x"]
+    assert numbers(previous) == [19]
+    assert any(is_revealed(run, message.sent_ns) for message in messages(run, kind="Submit", src="client-0"))
     return {"previous": value == previous and not waited, "dirty": value == write["value"] and not waited, "waits": waited}
 
 
@@ -208,6 +213,7 @@ def lost_update(run):
     first = [row for row in operations(run, client="client-1", outcome="ok") if row["completed_ns"] < run.pause_ns][-1]
     [second] = revealed(run, client="client-0")
     assert "x" in _writes(first) and metric(variant(run, "store-lost-update", 1).summary, "lost_updates") == 0
+    assert numbers(_reads(first)["x"], _writes(first)["x"], _writes(second)["x"]) == [19, 20, 21]
     committed = second["outcome"] == "ok" and values(run, "replica-0", run.until_ns)["x"] == _writes(second)["x"]
     return {
         "aborted": not committed,
@@ -244,6 +250,9 @@ def transactional_outbox(run):
     before, during, after = (run.summary_at(t_ns) for t_ns in (down_ns, up_ns, up_ns + 2_000_000_000))
     assert metric(during, "unpublished") == 96 and metric(during, "events_processed") == metric(before, "events_processed")
     assert metric(variant(run, "architecture-outbox").summary_at(15_000_000_000), "unpublished") == 116
+    earlier, final = run.summary_at(run.until_ns - 1_000_000_000), run.summary_at(run.until_ns)
+    placed = final["operations"]["ok"] - earlier["operations"]["ok"]
+    assert metric(final, "events_processed") - metric(earlier, "events_processed") > 2 * placed
     failed, pending = after["operations"]["fail"], metric(after, "unpublished")
     shipped = metric(after, "events_processed") >= during["operations"]["ok"]
     return {"rejected": failed, "delayed": not failed and not pending and shipped, "unshipped": not failed and not shipped}
