@@ -63,5 +63,6 @@ def test_duplicate_and_missing_modules_are_omitted():
 
 
 def test_page_modules_match_entry_point_dynamic_imports():
-    assert set(PAGES.values()) | {"stage/stage_actors.js", "systems/load_balancer/stage.js"} == {
+    by_kernel = {"stage/stage_actors.js", "systems/load_balancer/stage.js", "course/concept.js", "course/site_stage.js"}
+    assert set(PAGES.values()) | by_kernel == {
         module.path.relative_to(MAIN.parent).as_posix() for module in opened(MAIN)}
