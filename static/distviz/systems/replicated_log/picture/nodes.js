@@ -78,7 +78,7 @@ function drawHeap(brush, { x, y, width, height }, lag) {
     left -= count;
   }
   brush.label(x + width / 2, y + 18, number(lag), { align: "center", size: 20, weight: 700, room: width - 8, colour: failed });
-  brush.label(x + width / 2, y + 37, [t("unread records, {count} per dot", { count: number(unit) }), t("{count} per dot", { count: number(unit) })], { align: "center", room: width - 8, colour: failed });
+  brush.label(x + width / 2, y + 37, [t("records of lag, {count} per dot", { count: number(unit) }), t("{count} per dot", { count: number(unit) })], { align: "center", room: width - 8, colour: failed });
 }
 
 export function drawHeadings(brush, { producers, consumers, groups, config }, { labels, headings, body, area, boxes, panels }) {
