@@ -15,6 +15,17 @@ export async function load(run, system, payloads, without) {
 
 const meet = (a, b) => a.x + 1 < b.x + b.width && b.x + 1 < a.x + a.width && a.y + 1 < b.y + b.height && b.y + 1 < a.y + a.height;
 
+/** The workers that have a bar in the Gantt chart at time `at_ns` while the cursor is at `t_ns`. */
+export function busyAt(t_ns, at_ns) {
+  const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));
+  picture.setTheme(readTheme());
+  picture.resize(1406, 500);
+  const shown = picture.draw({ store, t_ns, linger_ns: 0, dots_at_most: 500 });
+  const { x, width, from_ns } = picture.plan.chart;
+  const hits = Array.from({ length: 500 }, (_, y) => picture.hit(x + (width * (at_ns - from_ns)) / picture.span, y, shown));
+  return [...new Set(hits.filter((hit) => hit?.attempt).map(({ node }) => node))];
+}
+
 /** {texts, problems: overlapping, clipped or small texts, messages on texts and legend entries without room}. */
 export function look(width, height, t_ns) {
   const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));

@@ -2,7 +2,7 @@
 
 import { number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
-import { TEXT_FROM } from "./flow_layout.js";
+import { DOT_PITCH, TEXT_FROM, recordsPerDot } from "./flow_layout.js";
 import { alarmColour, chip, drawCard, excerpt, firstFitting, reducerColour, wrapped } from "./labels.js";
 import { chipValue, errorText, groupTexts, keyText, recordCount, valueText } from "./records.js";
 
@@ -18,9 +18,10 @@ export function drawFlow(pen, layout, state) {
     drawMap(pen, { ...map, ...row }, task, state.job, !input);
   });
   const most = Math.max(1, ...state.reducers.map((reducer) => reducer.input?.records ?? 0));
+  const perDot = recordsPerDot(layout, state.reducers);
   state.reducers.forEach((reducer, part) => {
     const row = layout.reducers[part];
-    if (output || !reducer.output) drawReducer(pen, { ...reduce, ...row }, reducer, state.job, most);
+    if (output || !reducer.output) drawReducer(pen, { ...reduce, ...row }, reducer, state.job, { most, perDot });
     if (output) drawArrow(pen, output.x - 12, row, reducer.output);
     if (output || reducer.output) drawOutput(pen, { ...(output ?? reduce), ...row }, reducer, state.job);
   });
@@ -105,7 +106,7 @@ function linesIn(box) {
   return { size, count, y: (nth) => top + nth * step + 0.5, left: box.x + PAD, width: box.width - 2 * PAD };
 }
 
-function drawReducer(pen, box, { name, part, tone, status, input }, job, most) {
+function drawReducer(pen, box, { name, part, tone, status, input }, job, { most, perDot }) {
   const { theme } = pen;
   const [colour, alarm] = [reducerColour(theme, part), alarmColour(theme, tone)];
   const share = (input?.records ?? 0) / most;
@@ -116,7 +117,8 @@ function drawReducer(pen, box, { name, part, tone, status, input }, job, most) {
   drawCard(pen, box, tone, colour);
   const lines = linesIn(box);
   const thick = box.height - lines.count * (lines.size + 3) > 8 ? 4 : 2;
-  pen.rect(box.x + 3, box.y + box.height - thick - 1.5, (box.width - 6) * share, thick, colour, 1, 2);
+  const dots = Math.ceil((input?.records ?? 0) / perDot);
+  for (let nth = 0; nth < dots; nth += 1) pen.rect(lines.left + nth * DOT_PITCH, box.y + box.height - 1.5 * thick - 1, thick, thick, colour, 1, thick / 2);
   const rows = (input?.groups ?? []).map((group) => ({ key: keyText(group.key), texts: groupTexts(job, group) }));
   const counted = input && status.slice(0, 2).map((text) => `${text} · ${recordCount(input.records)}`);
   drawTitled(pen, lines, { name, colour, alarm, status: counted && !alarm ? [...counted, ...status] : status, rows, all: input?.keys ?? 0 });

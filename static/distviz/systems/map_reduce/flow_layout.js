@@ -41,3 +41,14 @@ function rowsOf(tasks, { y, height }, most) {
     return { y: top - each, height: each - gap };
   });
 }
+
+/** A reducer shows its records as a row of dots, because a bar would read as progress. */
+export const DOT_PITCH = 7;
+
+/** The smallest round number of records per dot with which the dots of every reducer fit its card. */
+export function recordsPerDot({ columns }, reducers) {
+  const room = Math.max(1, Math.floor((columns.reduce.width - 12) / DOT_PITCH));
+  const least = Math.max(1, ...reducers.map(({ input }) => (input?.records ?? 0) / room));
+  const power = 10 ** Math.floor(Math.log10(least));
+  return power * [1, 2, 5, 10].find((step) => step * power >= least);
+}

@@ -8,6 +8,7 @@ import { parseAttempt } from "./tasks.js";
 import { cross, hatch } from "../../marks/badge.js";
 import { markEntry } from "../../marks/legend_entries.js";
 import { badges, condition } from "../../marks/node.js";
+import { CanvasPen } from "../../marks/pen.js";
 
 const TICK_PX = 46;
 const STEPS = [1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400];
@@ -54,7 +55,7 @@ function colourOf(attempt, theme) {
   return kind === "map" ? theme.hues[0] : reducerColour(theme, Number(task.slice(1)));
 }
 
-/** A finished attempt. `gone`: its output was lost with its worker. */
+/** A finished attempt. `gone`: its output was lost with its worker. The label may take `box.room` px. */
 export function drawEnded(context, box, { attempt, how, gone }, theme) {
   const colour = how === "done" ? colourOf(attempt, theme) : theme.stopped;
   const { x, y, width, height } = box;
@@ -65,8 +66,8 @@ export function drawEnded(context, box, { attempt, how, gone }, theme) {
   context.globalAlpha = 1;
   if (gone) outline(context, box, theme.failed, [3, 2]);
   if (how === "failed" && width > 8) cross(context, x + width - 5, y + height / 2, Math.min(4, height / 3), theme.failed, 2);
-  else if (how === "lost") outline(context, box, theme.stopped, [3, 2]);
-  label(context, how === "failed" ? { ...box, width: width - 9 } : box, attempt, how === "done" && !gone ? theme.ground : theme.ink2, theme);
+  markRepeated(context, box, attempt, theme);
+  label(context, { ...box, width: how === "failed" ? width - 9 : box.room }, attempt, how === "done" && !gone ? theme.ground : theme.ink2, theme);
 }
 
 /** A running attempt: solid up to now, outlined up to its expected end if that is known. `late`: it is a straggler. */
@@ -87,7 +88,18 @@ export function drawRunning(context, box, until, { attempt, phase, state }, late
   context.fill();
   context.globalAlpha = 1;
   if (phase === "copy" || phase === "read") hatch(context, box, colour, 6);
+  markRepeated(context, box, attempt, theme);
   label(context, box, attempt, phase === "copy" || phase === "read" ? theme.ink : theme.ground, theme);
+}
+
+/** The attempt number in the label often has no room, so a repeated attempt also has a dark corner. */
+function markRepeated(context, box, attempt, theme) {
+  if (parseAttempt(attempt).nth > 0) drawCorner(context, box, theme);
+}
+
+export function drawCorner(context, { x, y, width, height }, theme) {
+  const [right, size] = [x + width, Math.min(10, width, height * 0.6)];
+  new CanvasPen(context, theme).poly([right - size, y, right, y, right, y + size], theme.ink);
 }
 
 function outline(context, { x, y, width, height }, colour, dash) {

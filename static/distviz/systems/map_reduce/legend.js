@@ -1,19 +1,31 @@
 // The legend entries of the MapReduce picture, for the marks that are visible.
 
-import { t } from "../../lib/text.js";
+import { number } from "../../lib/format.js";
+import { t, tn } from "../../lib/text.js";
 import { cross, hatch } from "../../marks/badge.js";
 import { markEntry, swatch } from "../../marks/legend_entries.js";
-import { TEXT_FROM } from "./flow_layout.js";
+import { CanvasPen } from "../../marks/pen.js";
+import { TEXT_FROM, recordsPerDot } from "./flow_layout.js";
+import { drawCorner } from "./gantt.js";
 import { reducerColour } from "./labels.js";
 import { estimatedEnd, parseAttempt } from "./tasks.js";
 
 const entry = (words, draw) => ({ key: words, words, draw });
 
-function reducerColours(y0, height) {
-  return (context, x, y, theme) => [0, 1, 2].forEach((part) => {
+function reducerColours(context, x, y, theme) {
+  for (const part of [0, 1, 2]) {
     context.fillStyle = reducerColour(theme, part);
-    context.fillRect(x - 6 + 4 * part, y + y0, 4, height);
-  });
+    context.fillRect(x - 6 + 4 * part, y - 5, 4, 10);
+  }
+}
+
+function dots(context, x, y, theme) {
+  for (const left of [x - 6, x + 1]) new CanvasPen(context, theme).rect(left, y - 2, 4, 4, reducerColour(theme, 0), 1, 2);
+}
+
+function repeated(context, x, y, theme) {
+  swatch(() => theme.line2)(context, x, y, theme);
+  drawCorner(context, { x: x - 6, y: y - 5, width: 12, height: 10 }, theme);
 }
 
 function curve(context, x, y, theme) {
@@ -27,12 +39,14 @@ function curve(context, x, y, theme) {
 /** The marks of the data flow; see flow_state.js. */
 export function flowEntries({ maps, reducers, transfers, failures }, layout) {
   const fetched = reducers.some(({ input }) => input?.records);
+  const perDot = recordsPerDot(layout, reducers);
   return [
     failures.length > 0 && { ...markEntry("cut"), key: "unfetched", words: t("failed fetch") },
     maps.some(({ hasOutput }) => hasOutput) && entry(t("key: value (+n more keys)"), swatch((theme) => `${reducerColour(theme, 0)}44`)),
     [...layout.maps, ...layout.reducers].some(({ height }) => height < TEXT_FROM) && entry(t("thin bar: one task")),
     (fetched || transfers.length > 0) && entry(t("shuffled partition"), curve),
-    fetched && entry(t("records received"), reducerColours(1, 4)),
+    fetched && layout.reducers.some(({ height }) => height >= TEXT_FROM)
+      && entry(tn("dot: {count} record", "dot: {count} records", perDot, { count: number(perDot) }), dots),
   ];
 }
 
@@ -41,7 +55,7 @@ export function ganttEntries({ ended, running, late }, ills) {
   const some = (how) => ended.some((attempt) => attempt.how === how);
   return [
     entry(t("m: map task"), swatch((theme) => theme.hues[0])),
-    entry(t("r: reduce task, a colour each"), reducerColours(-5, 10)),
+    entry(t("r: reduce task, a colour each"), reducerColours),
     late.size > 0 && entry(t("straggler"), swatch((theme) => theme.unknown)),
     ...ills.map(markEntry),
     some("failed") && entry(t("failed attempt"), (context, x, y, theme) => cross(context, x, y, 4, theme.failed)),
@@ -50,7 +64,7 @@ export function ganttEntries({ ended, running, late }, ills) {
     running.some(({ phase }) => phase === "copy" || phase === "read")
       && entry(t("fetching input"), (context, x, y, theme) => hatch(context, { x: x - 6, y: y - 5, width: 12, height: 10 }, theme.ink2, 4)),
     running.some(estimatedEnd) && entry(t("estimated time left"), swatch(null, (theme) => theme.ink3, [3, 2])),
-    [...ended, ...running].some(({ attempt }) => parseAttempt(attempt).nth > 0) && entry(t("(2): second attempt")),
+    [...ended, ...running].some(({ attempt }) => parseAttempt(attempt).nth > 0) && entry(t("repeated attempt"), repeated),
   ];
 }
 

@@ -18,7 +18,7 @@ import { flowEntries, ganttEntries, squareEntries } from "./legend.js";
 import { jobTitle } from "./records.js";
 import { drawShuffle, drawTransfers } from "./shuffle.js";
 import { drawLabel, drawTrunk, roleTexts } from "./strip.js";
-import { beginOf, endedOf, estimatedEnd, linesOf, masterOf, parseAttempt, runningOf, spanAt, stragglersOf } from "./tasks.js";
+import { beginOf, crashesOf, endedOf, estimatedEnd, linesOf, masterOf, parseAttempt, runningOf, spanAt, stragglersOf } from "./tasks.js";
 
 /** Falls back to the default picture if there are too many workers for rows. Without sampled records, as in a job of sizes only or
  *  a run stored by an earlier version, the Gantt chart takes all the room. */
@@ -47,11 +47,12 @@ export class Picture extends Cards {
     return this.plan ? new RoutedLinks((a, b) => ganttRoute(this.plan, a, b), this.boxes, nodes, this.talk, this.room) : super.wire(nodes);
   }
 
-  know({ nodes, t_ns, cut }) {
+  know({ nodes, t_ns, cut }, { store }) {
     this.cut = cut;
     const changed = this.seen !== nodes || this.seenIn !== this.plan; // a resize or a new theme makes a new plan for the same nodes
     if (changed) this.#learn(nodes);
     if (!this.plan) return;
+    this.crashes = crashesOf(store, nodes); // the segment with a crash may arrive after the one that is shown
     this.span = spanAt(t_ns - this.plan.chart.from_ns);
     const late = stragglersOf(this.ended, this.running.filter(({ state }) => state === "up"), t_ns);
     if (!changed && this.seenSamples === this.samples && [...late].join() === [...this.late].join()) return;
@@ -94,7 +95,7 @@ export class Picture extends Cards {
   }
 
   underSign() {
-    return this.plan ? `${this.span}/${this.#revision}` : "";
+    return this.plan ? `${this.span}/${this.#revision}/${this.crashes.length}` : "";
   }
 
   drawUnder(context, shown, marked) {
@@ -127,18 +128,22 @@ export class Picture extends Cards {
     const { chart } = this.plan;
     for (const attempt of this.running) {
       const box = this.#barAt(shown.index, attempt, shown.t_ns);
-      if (box) drawRunning(context, box, xOf(chart, this.span, estimatedEnd(attempt)), attempt, this.late.has(attempt.attempt), this.theme);
+      if (box && attempt.state === "down") drawEnded(context, box, { ...attempt, how: "lost" }, this.theme);
+      else if (box) drawRunning(context, box, xOf(chart, this.span, estimatedEnd(attempt)), attempt, this.late.has(attempt.attempt), this.theme);
     }
     context.fillStyle = this.theme.ink2;
     context.fillRect(xOf(chart, this.span, shown.t_ns) - 0.75, chart.y - 4, 1.5, chart.height + 4);
     return this.flow ? drawTransfers(new CanvasPen(context, this.theme), this.flowLayout, this.flow, now_ns) : undefined;
   }
 
-  #barAt(index, { attempt, worker, since_ns: since }, until_ns) {
+  /** A bar ends when its worker crashes. Its label has `room` until the master ends the attempt. */
+  #barAt(index, { attempt, worker, since_ns: since, how }, until_ns) {
     const row = this.plan.rows.get(index.get(worker));
     if (!row) return null;
     const x = xOf(this.plan.chart, this.span, since);
-    return { x, width: Math.max(2, xOf(this.plan.chart, this.span, until_ns) - x - 1), ...barOf(row, attempt, this.lines) };
+    const widthTo = (end_ns) => Math.max(2, xOf(this.plan.chart, this.span, end_ns) - x - 1);
+    const crash = how === "done" ? null : this.crashes.find((candidate) => candidate.worker === worker && candidate.at_ns >= since);
+    return { x, width: widthTo(Math.min(until_ns, crash?.at_ns ?? Infinity)), room: widthTo(until_ns), ...barOf(row, attempt, this.lines) };
   }
 
   /** Hit test: as `Cards.hit`, or {node, attempt} in a worker's row, or {node, task} in the data flow. */

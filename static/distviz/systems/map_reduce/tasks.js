@@ -22,6 +22,22 @@ export function runningOf(nodes) {
   return nodes.flatMap(({ id, role, state, fields }) => (role !== "worker" ? [] : Object.entries(fields.running ?? {}).map(([attempt, progress]) => ({ ...progress, attempt, worker: id, state }))));
 }
 
+/** The crashes in the segments that are loaded, oldest first: [{worker, at_ns}]. */
+export function crashesOf(store, nodes) {
+  return store.segments().flatMap(({ tables }) => tables.health ?? []).filter(({ state }) => state === "down")
+    .map(({ node, at_ns }) => ({ worker: nodes[node]?.id ?? node, at_ns }));
+}
+
+/** The number of map tasks that the master still counts as done although their output is only on crashed workers. */
+export function undetectedLosses(nodes) {
+  const { ended, phase, maps_done: counted } = masterOf(nodes).fields;
+  if (!ended || phase === "done" || phase === "failed") return 0;
+  const down = new Set(nodes.filter(({ state }) => state === "down").map(({ id }) => id));
+  const done = ended.filter(({ attempt, how }) => how === "done" && parseAttempt(attempt).kind === "map");
+  const tasks = (attempts) => new Set(attempts.map(({ attempt }) => parseAttempt(attempt).task)).size;
+  return Math.max(0, Math.min(counted, tasks(done)) - tasks(done.filter(({ worker }) => !down.has(worker))));
+}
+
 /** When a running attempt expects to end; 0 if unknown. While it reads a remote split, `until_ns` is only the end of the read. */
 export function estimatedEnd({ state, phase, until_ns }) {
   return state === "up" && phase !== "read" ? until_ns : 0;
