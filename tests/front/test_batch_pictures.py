@@ -91,3 +91,35 @@ def test_results_show_a_users_text_as_text(page, site):
     FakeCluster(builtin()["mapreduce-word-count"].document(), (("", config),)).open(page, site, t_ns=1)
     page.get_by_role("tab", name="Results").click()
     expect(page.locator(".job-output tbody th")).to_have_text(["<b>z</b>", "<img src=x>"])
+
+
+@pytest.mark.parametrize("cursor_s", [20, 50])
+def test_bars_end_when_their_worker_crashes(page, picture, cursor_s):
+    picture("mapreduce-lost-output")  # worker-2 crashes at 16 s
+    before, after = (set(page.evaluate(PROBE, ["busyAt", cursor_s * 1e9, at_s * 1e9])) for at_s in (15, 18))
+    assert before - after == {"worker-2"}
+
+
+def headline_at(page, site, scenario, at_s):
+    FakeCluster(scenario).open(page, site, t_ns=at_s * 10**9)
+    rows = page.locator(".lane-headline > div")
+    expect(rows.first).to_be_visible()
+    return dict(row.split("\n") for row in rows.all_inner_texts())
+
+
+@pytest.mark.parametrize(("scenario", "at_s", "title", "value"), [
+    ("mapreduce-lost-output", 15, "including lost outputs", None), ("mapreduce-lost-output", 20, "including lost outputs", "2"),
+    ("mapreduce-lost-output", 50, "including lost outputs", None), ("hdfs-lost-rack", 300, "crashed nodes still counted as alive", "4"),
+    ("hdfs-lost-rack", 800, "crashed nodes still counted as alive", None)])
+def test_headline_shows_a_crash_until_it_is_detected(page, site, scenario, at_s, title, value):
+    assert headline_at(page, site, scenario, at_s).get(title) == value
+
+
+def test_block_on_crashed_nodes_only_is_missing_before_the_name_node_knows(page, site):
+    page.goto(f"{site}/tests/front/charts/blank.html")
+    held = {"a": ("down", [1, 2, 3]), "b": ("down", [1, 2]), "c": ("down", [1]), "d": ("up", [3])}  # block 2 has been deleted
+    nodes = [{"id": name, "state": state, "fields": {"blocks": blocks}} for name, (state, blocks) in held.items()]
+    risks = """async ([nodes, live]) =>
+        [...(await import('/static/distviz/systems/sharded_files/replicas.js')).blocksAtRisk(nodes, 3, false, live)]"""
+    assert page.evaluate(risks, [nodes, {}]) == [[1, "missing"], [3, "reduced"]]
+    assert page.evaluate(risks, [nodes, dict.fromkeys("abc", "dead")]) == [[3, "reduced"]], "the NameNode reports no loss"

@@ -55,7 +55,7 @@ def slot_of(page, files, node):
 def test_the_headline_counts_what_is_missing_and_what_comes_back(stage):
     page, _ = stage(2)
     expect(page.locator(".lane-headline")).to_contain_text("under-replicated")
-    assert headline(page) == {"under-replicated": "0", "lost": "0", "being replicated": "0"}
+    assert headline(page) == {"under-replicated": "0", "lost": "0", "being replicated": "0", "as counted by": "NameNode"}
     page.keyboard.press("End")
     page.get_by_role("slider", name="Time").click(position={"x": 600, "y": 30})
     expect(page.locator(".lane-headline .warn")).to_contain_text("under-replicated")

@@ -25,7 +25,7 @@ function listOf(value) {
 /** Draw `list` (see `blocksOf`) into a box, small enough for `most` of them; digits: of the longest number of a block; chosen: the block
  *  that is looked for, or undefined; moved: Set of those that have moved here, or undefined; risks: see `blocksAtRisk`.
  *  Returns false where there is no room. */
-export function drawBlocks(context, box, list, { chosen, moved, most, digits, risks }, theme) {
+export function drawBlocks(context, box, list, { node, chosen, moved, most, digits, risks }, theme) {
   const grid = blockGrid(most, box, digits);
   if (!grid) return false;
   const alpha = context.globalAlpha;
@@ -35,17 +35,22 @@ export function drawBlocks(context, box, list, { chosen, moved, most, digits, ri
   list.forEach((one, nth) => {
     const place = blockBox(grid, nth);
     context.globalAlpha = chosen === undefined || chosen === one.block ? alpha : alpha * 0.45;
-    drawBlock(context, place, { ...one, chosen: chosen === one.block, moved: moved?.has(one.block), risk: risks.get(one.block), numbered: grid.numbered }, theme);
+    drawBlock(context, place, { ...one, chosen: chosen === one.block, moved: moved?.has(one.block), risk: risks.get(one.block), obsolete: isObsolete(node, one.block, risks), numbered: grid.numbered }, theme);
   });
   context.globalAlpha = alpha;
   context.textAlign = "left";
   return true;
 }
 
+/** Whether a crashed node's replica is no longer needed, because its block has been deleted or re-replicated. */
+export function isObsolete({ state }, block, risks) {
+  return state === "down" && !risks.has(block);
+}
+
 /** One block, on a slot or in the legend. */
-export function drawBlock(context, { x, y, width, height }, { block, corrupt, arriving, chosen, moved, risk, numbered }, theme) {
+export function drawBlock(context, { x, y, width, height }, { block, corrupt, arriving, chosen, moved, risk, obsolete, numbered }, theme) {
   const side = Math.min(width, height);
-  const colour = corrupt || risk === "missing" ? theme.failed : risk ? theme.hues[1] : moved || arriving ? theme.hues[3] : theme.hues[0];
+  const colour = corrupt || risk === "missing" ? theme.failed : risk ? theme.hues[1] : obsolete ? theme.stopped : moved || arriving ? theme.hues[3] : theme.hues[0];
   const solid = chosen || (risk === "missing" && !corrupt);
   const alpha = context.globalAlpha;
   roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, side > 8 ? 2.5 : 1);

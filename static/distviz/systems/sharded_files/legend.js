@@ -4,17 +4,18 @@ import { number, percent } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { cross } from "../../marks/badge.js";
 import { markEntry, swatch } from "../../marks/legend_entries.js";
-import { drawBlock } from "./blocks.js";
+import { drawBlock, isObsolete } from "./blocks.js";
 import { unitOf } from "./replicas.js";
 import { liveSign, liveWord } from "./slot.js";
 
 const entry = (words, draw) => ({ key: words, words, draw });
 const block = (look) => (context, x, y, theme) => drawBlock(context, { x: x - 6, y: y - 6, width: 12, height: 12 }, look, theme);
 
-/** `slots`: the nodes in racks, each with its `ills` and `live`. */
-export function rackEntries(slots, { level, risks, replication, moved, scale, apart }) {
-  const states = new Set(slots.map(({ live }) => live).filter(Boolean));
-  const ills = new Set(slots.flatMap((slot) => slot.ills));
+/** `slots`: the nodes in racks, each with its `ills` and `live`. `signed`: a Map from a node's id to whether its icons are drawn. */
+export function rackEntries(slots, { level, risks, replication, moved, scale, apart, signed }) {
+  const withIcons = slots.filter(({ id }) => signed.get(id));
+  const states = new Set(withIcons.map(({ live }) => live).filter(Boolean));
+  const ills = new Set(withIcons.flatMap((slot) => slot.ills));
   const full = scale < 1 ? t("disk usage, up to {share} of the capacity", { share: percent(scale) }) : t("disk usage");
   return [
     ...(level === "blocks" ? blockEntries(slots, risks, replication, moved) : []),
@@ -36,6 +37,7 @@ function blockEntries(slots, risks, replication, moved) {
     entry(plain, block({})),
     kinds.has("missing") && entry(t("only on crashed nodes"), block({ risk: "missing" })),
     kinds.has("reduced") && entry(t("fewer than {count} replicas on running nodes", { count: number(replication) }), block({ risk: "reduced" })),
+    slots.some((slot) => slot.fields.blocks?.some((held) => isObsolete(slot, held, risks))) && entry(t("since deleted or re-replicated"), block({ obsolete: true })),
     moved && entry(t("moved here"), block({ moved: true })),
     some("arriving") && entry(t("waiting to move here"), block({ arriving: true })),
     some("corrupt") && entry(t("corrupt"), block({ corrupt: true })),

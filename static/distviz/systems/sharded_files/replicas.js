@@ -20,14 +20,20 @@ export function countText(unit, count) {
 }
 
 /** A Map from block to "reduced" (too few of its replicas are on running nodes) or "missing" (none is), for the blocks of crashed nodes.
- *  A crashed node also keeps the blocks of files deleted since, so none counts as missing unless `anyLost`. */
-export function blocksAtRisk(nodes, replication, anyLost) {
+ *  A crashed node also keeps the blocks of files deleted since, so a block counts as missing only if `anyLost`, or if all of its
+ *  replicas are on crashed nodes and `live` (see `livenessOf`) has yet to list one of those as dead. */
+export function blocksAtRisk(nodes, replication, anyLost, live) {
   const storing = nodes.filter(({ fields }) => Array.isArray(fields.blocks));
-  const running = new Map(storing.filter(({ state }) => state === "down").flatMap(({ fields }) => fields.blocks.map((block) => [block, 0])));
+  const down = storing.filter(({ state }) => state === "down");
+  const running = new Map(down.flatMap(({ fields }) => fields.blocks.map((block) => [block, 0])));
   for (const { fields } of running.size ? storing.filter(({ state }) => state !== "down" && state !== "removed") : []) {
     for (const block of fields.blocks) if (running.has(block) && !fields.corrupt?.includes(block)) running.set(block, running.get(block) + 1);
   }
-  return new Map([...running].filter(([, count]) => (count ? count < replication : anyLost)).map(([block, count]) => [block, count ? "reduced" : "missing"]));
+  const undetected = (block) => {
+    const holders = down.filter(({ fields }) => fields.blocks.includes(block));
+    return holders.length >= replication && holders.some(({ id }) => live[id] !== "dead");
+  };
+  return new Map([...running].filter(([block, count]) => (count ? count < replication : anyLost || undetected(block))).map(([block, count]) => [block, count ? "reduced" : "missing"]));
 }
 
 /** For the primary of GFS chunks, how long its leases last; "" for any other node. */

@@ -15,7 +15,7 @@ import { apartFrom } from "../../trace/parted.js";
 import { illsOf } from "../../trace/usual.js";
 import { Picture as Cards } from "../../pictures/cards.js";
 import { RoutedLinks } from "../../pictures/routed_links.js";
-import { markEntry, shortNameEntry } from "../../marks/legend_entries.js";
+import { hueEntry, markEntry, shortNameEntry } from "../../marks/legend_entries.js";
 import { drawCabling, routeBetween } from "./cabling.js";
 import { rackEntries } from "./legend.js";
 import { blocksAtRisk, leaseText, replicationOf } from "./replicas.js";
@@ -30,6 +30,8 @@ const NEAR_PX = 7;
 
 /** As the picture of any actor system; nodes that stand in no rack are cards, and where none does it is that picture. */
 export class Picture extends Cards {
+  #signed = new Map();
+
   place(nodes) {
     this.racked = nodes.map(rackOf);
     this.plan = this.racked.some((rack) => rack !== null) ? arrangeRacks(this.racked, this.width, this.height) : null;
@@ -57,7 +59,7 @@ export class Picture extends Cards {
   #assess({ nodes }, { config }) {
     const lost = countOf(headOf(nodes)?.fields.lost);
     this.replication = replicationOf(config);
-    const risks = this.most ? blocksAtRisk(nodes, this.replication, lost === null || lost > 0) : new Map();
+    const risks = this.most ? blocksAtRisk(nodes, this.replication, lost === null || lost > 0, this.live) : new Map();
     if (risks.size !== this.risks?.size || [...risks].some(([block, risk]) => this.risks.get(block) !== risk)) this.risks = risks;
     this.splitBrain = isSplitBrain(nodes);
     this.slots = nodes.filter((_, place) => this.#isSlot(place)).map((node) => ({ ...node, ills: illsOf(node, this.usual.get(node.id)), live: this.live[node.id] }));
@@ -69,11 +71,21 @@ export class Picture extends Cards {
     return { live: this.live[node.id], chosen: block, moved: this.moved?.get(node.id), most, digits, scale, risks, lease: leaseText(node, state_ns), apart: this.apart.has(node.id) };
   }
 
-  legend({ cut }) {
+  legend({ cut, nodes }) {
     if (!this.plan) return [];
     const { risks, replication, scale, plan: { level } } = this;
     const apart = this.slots.some(({ id }) => this.apart.has(id));
-    return [...rackEntries(this.slots, { level, risks, replication, scale, moved: this.moved?.size > 0, apart }), cut.length > CUTS_DRAWN && markEntry("cut")];
+    const { count, hue } = this.couriers.buffer;
+    const epochs = nodes.some(({ role }) => role === "name_node") && hue.subarray(0, count).some((epoch) => epoch >= 0);
+    return [
+      ...rackEntries(this.slots, { level, risks, replication, scale, moved: this.moved?.size > 0, apart, signed: this.#signed }),
+      cut.length > CUTS_DRAWN && markEntry("cut"), epochs && { ...hueEntry("epoch"), words: t("message colour: NameNode epoch (term of office)") },
+    ];
+  }
+
+  /** Slots and role cards are not coloured by epoch. */
+  hasHues({ nodes }) {
+    return nodes.some(({ hue }, place) => hue >= 0 && !(this.plan && (this.#isSlot(place) || hasRoleCard(this.boxes[place]))));
   }
 
   /** Messages and their labels stay outside the racks, except for the dots of a large cluster. */
@@ -87,7 +99,8 @@ export class Picture extends Cards {
 
   drawOne(context, box, view, place) {
     if (this.#isSlot(place)) {
-      const shortened = drawSlot(context, box, this.plan.level, view, this.theme) || this.plan.level === "bar";
+      const { shortened, signed } = drawSlot(context, box, this.plan.level, view, this.theme);
+      this.#signed.set(view.node.id, signed);
       this.nodeEntries[place] = shortened ? [shortNameEntry(view.node)] : [];
     } else if (this.plan && hasRoleCard(box)) drawRoleCard(context, box, view, this.theme);
     else super.drawOne(context, box, view, place);
@@ -190,11 +203,23 @@ export function headline(frame, store) {
   };
   const lines = [
     counted("under_replicated", t("under-replicated"), "warn"), counted("lost", t("lost"), "bad"), counted("replicating", t("being replicated"), "busy"),
-    ...movedLine(frame, store),
+    ...sourceLines(frame.nodes, head), ...movedLine(frame, store),
     head?.fields.safe_mode && { key: "safe_mode", title: t("safe mode"), value: t("on"), tone: "warn", hint: t("The NameNode is waiting for block reports and rejects writes.") },
     !head && frame.nodes.some(({ fields }) => fields.liveness) && { key: "headless", title: t("NameNode"), value: t("none running"), tone: "bad" },
   ];
   return lines.filter(Boolean);
+}
+
+/** The counts are the metadata server's, which learns of a crash only after a timeout. */
+function sourceLines(nodes, head) {
+  const server = { name_node: "NameNode", master: t("master") }[head?.role];
+  if (!server) return [];
+  const undetected = nodes.filter((node) => node.state === "down" && "replicas" in node.fields && !["dead", "decommissioned"].includes(head.fields.liveness[node.id])).length;
+  const hint = t("The replicas on a crashed node count as available until the node is declared dead.");
+  return [
+    { key: "source", title: t("as counted by"), value: server, hint },
+    undetected > 0 && { key: "undetected", title: t("crashed nodes still counted as alive"), value: number(undetected), tone: "warn", hint },
+  ];
 }
 
 /** What the last change of the nodes moved, beside the least that it could have where keys are placed by a rule; in big

@@ -49,15 +49,15 @@ export function blockArea({ x, y, width, height }) {
 
 /** Draw `view` = {node, ills, live: "stale", ..., chosen: a block, moved: Set, most: blocks in any slot, digits: of their numbers,
  *  scale: the share at which a bar is full, selected, hovered, apart: it is cut off, risks: see `blocksAtRisk`, lease: see `leaseText`}
- *  at `level`. Returns whether the node's name was shortened. */
+ *  at `level`. Returns {shortened: whether the node's name was, signed: whether its icons had room}. */
 export function drawSlot(context, box, level, view, theme) {
   context.globalAlpha = view.node.state === "removed" ? 0.35 : 1;
-  const shortened = ({ blocks: drawFull, bar: drawBar, cell: drawCell })[level](context, box, view, theme);
+  const drawn = ({ blocks: drawFull, bar: drawBar, cell: drawCell })[level](context, box, view, theme);
   context.globalAlpha = 1;
   if (view.apart) edge(context, box, theme.failed, level === "cell" ? 1.25 : 1.5, [3, 2]);
   if (level === "bar" && view.chosen !== undefined && view.node.fields.blocks?.includes(view.chosen)) edge(context, box, theme.focus, 2);
   if (view.selected || view.hovered) edge(context, box, view.selected ? theme.focus : theme.ink3, view.selected ? 2 : 1.25);
-  return shortened === true;
+  return level === "blocks" ? drawn : { shortened: level === "bar", signed: true };
 }
 
 function edge(context, { x, y, width, height }, colour, line, dash = []) {
@@ -160,7 +160,7 @@ function drawFull(context, box, view, theme) {
   drawContents(context, blockArea(box), view, theme);
   if (trouble.length && !said) drawNote(context, box, trouble, alarmOf(view, theme), theme);
   else if (view.lease && box.height >= 56) drawNote(context, box, [view.lease, t("primary")], theme.accent, theme);
-  return name !== node.id;
+  return { shortened: name !== node.id, signed };
 }
 
 /** The blocks, or their size if they do not fit. Those of a crashed node are faded, unless it has their only replicas. */
