@@ -13,7 +13,7 @@ COUNTERS = {
 """Labels in the inspector and the transport bar, other than gauge titles."""
 HEADLINES = {
     "consumer lag": "committed_lag", "offline partitions": "offline", "under-replicated": "under_replicated", "lost": "lost",
-    "being replicated": "replicating", "divergent keys": "divergent", "mean age": "age", "connected": "connected",
+    "being replicated": "replicating", "divergent keys": "divergent", "mean age": "age", "devices connected to a site": "connected",
     "dropped": "dropped", "readings dropped": "dropped", "sent": "traffic", "privacy budget used": "epsilon", "maps": "maps_done",
     "reducers": "reduces_done", "caught up": "lag_gone_in", "speculative attempts": "copies",
 }

@@ -8,7 +8,7 @@ import { ageText } from "./format.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { heardOf } from "./ages.js";
 import { refinements } from "../../trace/cluster.js";
-import { fleetOf } from "./fleet.js";
+import { fleetOf, uplinkOf } from "./fleet.js";
 import { ScreenReaderText } from "./screen_reader_text.js";
 import { TASKS, cutWords, figures, findings } from "./status.js";
 
@@ -31,14 +31,16 @@ refinements.set("edge", ({ t_ns, nodes, gauges }) => ({
 }));
 
 /** Mean data age, connected devices and dropped readings; see stage/adapters.js. */
-export function headline({ nodes, gauges }) {
-  const { all } = fleetOf(nodes);
+export function headline({ nodes, gauges, cut }) {
+  const { all, sites, region } = fleetOf(nodes);
+  const severed = sites.filter((site) => ["cut", "unnoticed"].includes(uplinkOf(site, region, cut))).length;
   const { connected, dropped } = gauges;
   return [
     { key: "age", title: t("mean age"), value: Number.isFinite(gauges.age) ? writeAge(gauges.age) : t("unknown"), hint: t("The age of the latest reading that the region has received from a device.") },
-    { key: "connected", title: t("connected"), value: t("{done} of {all}", { done: number(connected), all: number(all) }), tone: connected < all ? "warn" : "" },
+    { key: "connected", title: t("devices connected to a site"), value: t("{done} of {all}", { done: number(connected), all: number(all) }), tone: connected < all ? "warn" : "" },
+    severed > 0 && { key: "uplinks", title: t("site uplinks down"), value: t("{done} of {all}", { done: number(severed), all: number(sites.length) }), tone: "bad" },
     { key: "dropped", title: t("readings dropped"), value: number(dropped), tone: dropped > 0 ? "bad" : "" },
-  ];
+  ].filter(Boolean);
 }
 
 /** See stage/adapters.js. */

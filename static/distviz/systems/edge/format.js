@@ -2,7 +2,7 @@
 
 import { brief, number, percent, span, three } from "../../lib/format.js";
 import { t, tn } from "../../lib/text.js";
-import { connectedOf, isFull, valuesOf } from "./fleet.js";
+import { connectedOf, isFull, uplinkOf, valuesOf } from "./fleet.js";
 import { sizeOf } from "./ages.js";
 
 /** Formats an age coarsely enough to be read while it grows: "0.4 s", "12 s", "3 min", "2.5 h". */
@@ -20,6 +20,12 @@ export function rateText(kb_s) {
 /** The state of an uplink: see `uplinkOf`. */
 export function uplinkText(state) {
   return { up: t("connected"), cut: t("link down"), unnoticed: t("down, undetected"), down: t("not connected") }[state];
+}
+
+/** How many sites are connected to the region. */
+export function linkedText({ sites, region }, cut) {
+  const count = sites.filter((site) => site.state === "up" && uplinkOf(site, region, cut) === "up").length;
+  return t("sites connected: {count} of {all}", { count: number(count), all: number(sites.length) });
 }
 
 export function placeText(place) {
@@ -45,13 +51,13 @@ export function spoolText(fields) {
 }
 
 /** Notes on a site, the region or the cloud, most urgent first: [{text, short: an abbreviation or "", tone: "bad" | "warn" | "value" |
- *  "task" | ""}]. */
-export function notesOf(node) {
+ *  "task" | ""}]. `linked`: see `linkedText`; it replaces the region's count of clients, which includes the cloud. */
+export function notesOf(node, linked) {
   const { dropped, again, queued, computing, wills, offline, alarms, clients, readings } = node.fields;
   const values = valuesOf(node).map((value) => three(value));
   const counted = (count, format, tone = "", sign = null) => count > 0 && { text: format({ count: number(count) }), short: sign === null ? "" : `${sign}${brief(count)}`, tone };
   return [
-    counted(dropped, (params) => tn("{count} message dropped", "{count} messages dropped", dropped, params), "bad", "−"),
+    counted(dropped, (params) => t("{count} dropped", params), "bad", "−"),
     values.length > 1 && { text: t("conflict: {values}", { values: values.join(" ≠ ") }), short: values.join("≠"), tone: "warn" },
     values.length === 1 && { text: t("value {value}", { value: values[0] }), short: `=${values[0]}`, tone: "value" },
     counted(again, (params) => t("{count} duplicated", params), "warn"),
@@ -59,7 +65,7 @@ export function notesOf(node) {
     counted(computing, (params) => tn("{count} task running", "{count} tasks running", computing, params), "task", ""),
     counted(wills, (params) => tn("{count} will message", "{count} will messages", wills, params), "warn"),
     node.role !== "site" && counted(queued, (params) => t("{count} queued", params)),
-    clients !== undefined && { text: tn("{count} client", "{count} clients", clients, { count: number(clients) }), short: "", tone: "" },
+    clients !== undefined && { text: linked ?? tn("{count} client", "{count} clients", clients, { count: number(clients) }), short: "", tone: "" },
     counted(alarms, (params) => tn("{count} alarm", "{count} alarms", alarms, params)),
     counted(readings, (params) => tn("{count} reading", "{count} readings", readings, params)),
     node.role === "cloud" && !offline && { text: uplinkText(node.fields.uplink), short: "", tone: "" },

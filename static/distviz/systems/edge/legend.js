@@ -21,13 +21,14 @@ export function drawBands(pen, { bands, width, scale, cloud, region, sites, fiel
   });
 }
 
-/** A legend is {title, short: a short title, rows: [{words, count, colour, sign or place}], all: the total of the counts}. */
+/** A legend is {title, short: a short title, rows: [{words, count, colour, sign or place}], all: the total of the counts}. A row
+ *  that is `apart` counts devices that the other rows count too. */
 export function ageLegend(fleet, { grades }, bounds, theme) {
   const words = [...bounds.map((bound) => `≤ ${ageText(bound)}`), `> ${ageText(bounds.at(-1))}`];
   const rows = words.map((text, grade) => ({ words: text, count: grades[grade], colour: colourOf(grade, theme), sign: { grade } }));
   const more = [
-    { words: t("not connected"), count: fleet.all - fleet.connected, colour: theme.stopped, sign: { grade: 0, hollow: true } },
     { words: t("no reading yet"), count: grades[AWAITED], colour: theme.stopped, sign: { grade: AWAITED } },
+    { words: t("hollow: not connected"), count: fleet.all - fleet.connected, sign: { grade: 0, hollow: true }, apart: true },
   ];
   return { title: t("Devices by data age"), short: t("Data age"), rows: [...rows, ...more.filter(({ count }) => count > 0)], all: fleet.all };
 }
@@ -62,17 +63,26 @@ export function drawPanel(pen, box, { title, rows, all, rollout }, scale) {
     context.stroke();
     pen.text(x + 11, y + 16, fitted(pen, title, width - 22, 12.5, 650), { size: 12.5, weight: 650, colour: theme.ink });
     if (rollout) drawWaves(pen, { x: x + 11, y: y + 28, width: width - 22 }, rollout);
-    const from = x + 39 + Math.max(...rows.map(({ words }) => widthOf(pen, words, 12, 450)));
+    const from = x + 39 + Math.max(...rows.filter(({ apart }) => !apart).map(({ words }) => widthOf(pen, words, 12, 450)));
     const room = x + width - 18 - widthOf(pen, number(all), 12, 650) - from;
     rows.forEach((row, nth) => {
       const line = y + head + (nth + 0.5) * step;
       drawMark(pen, x + 18, line, row);
       pen.text(x + 31, line, row.words, { size: 12, weight: 450, colour: theme.ink2 });
+      if (row.apart) return void drawApart(pen, { x, y: line, width, step }, row, all);
       if (room > 10) pen.rect(from, line - 4, room, 8, theme.sunken, 1, 3);
       if (room > 10 && row.count) pen.rect(from, line - 4, Math.max(2, (room * row.count) / all), 8, row.colour, 1, 3);
       pen.text(x + width - 11, line, number(row.count), { size: 12, weight: row.count ? 650 : 450, colour: row.count ? theme.ink : theme.ink3, align: "right" });
     });
   });
+}
+
+/** The count of a row that is not part of the total, below a rule. */
+function drawApart(pen, { x, y, width, step }, { words, count }, all) {
+  const room = width - 48 - widthOf(pen, words, 12, 450);
+  const text = [t("{done} of {all}", { done: number(count), all: number(all) })].find((share) => widthOf(pen, share, 12, 650) <= room) ?? number(count);
+  pen.line(x + 11, y - step / 2, x + width - 11, y - step / 2, pen.theme.line2);
+  pen.text(x + width - 11, y, text, { size: 12, weight: 650, colour: pen.theme.ink, align: "right" });
 }
 
 /** One segment per wave, filled up to the rollout's progress. */

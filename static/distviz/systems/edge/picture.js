@@ -6,7 +6,7 @@ import { arrangeMap, connectQueueArea, seatBox, seatsOf } from "./layout.js";
 import { arrowHead } from "../../marks/arrow.js";
 import { Dots, colourOf, drawDevice, drawOverlay, runsOf, symbolPosition } from "./devices.js";
 import { ageLegend, drawBands, drawInlineLegends, drawPanel, secondLegend } from "./legend.js";
-import { ageText, deviceNotes, devicesText, connectQueueText, notesOf, rateText, spoolText, uplinkText } from "./format.js";
+import { ageText, connectQueueText, deviceNotes, devicesText, linkedText, notesOf, rateText, spoolText, uplinkText } from "./format.js";
 import { condition, isGone } from "../../marks/node.js";
 import { CanvasPen } from "../../marks/pen.js";
 import { drawConnectQueue, drawSpill, drawCard, widthOf } from "./sites.js";
@@ -31,6 +31,10 @@ export class Picture extends Cards {
   /** Of the packets only: the symbols of the devices have a legend of their own. */
   legendLines(width, height) {
     return height < 200 ? 0 : width < 560 ? 2 : 1;
+  }
+
+  legend() {
+    return [{ key: "spool", words: t("spool: a site's buffer of messages for the region") }];
   }
 
   draw(view) {
@@ -85,6 +89,7 @@ export class Picture extends Cards {
   }
 
   particulars(node) {
+    if (node.role === "region") return { linked: linkedText(this.fleet, this.cut) };
     return node.role === "device" ? { runs: JSON.stringify(this.#runsOf(node)), severed: isCut(this.cut, node.id, node.fields.site) } : {};
   }
 

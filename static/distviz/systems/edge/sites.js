@@ -29,7 +29,7 @@ function coloursOf(tone, theme) {
   return { bad: [theme.failed, theme.failedSoft], warn: [theme.unknown, theme.unknownSoft], value: [theme.accent, theme.accentSoft], task: [theme.surface, theme.hues[7]] }[tone] ?? [theme.ink2, null];
 }
 
-/** Draws a site, the region or the cloud. `view`: {node, ills, selected, hovered}. */
+/** Draws a site, the region or the cloud. `view`: {node, ills, selected, hovered, linked: see `notesOf`}. */
 export function drawCard(pen, box, view, scale) {
   enlarged(pen.context, { ...box, scale }, (unscaled) => {
     body(pen, unscaled, view);
@@ -52,7 +52,7 @@ function body({ context, theme }, { x, y, width, height }, { node, ills, selecte
 }
 
 /** The wide card: the name, a site's spool below it, and notes wherever they fit. */
-function wide(pen, { x, y, width, height }, { node, ills }) {
+function wide(pen, { x, y, width, height }, { node, ills, linked }) {
   const { context, theme } = pen;
   const [left, right] = [x + 9, x + width - 9];
   const isSite = node.role === "site";
@@ -65,7 +65,7 @@ function wide(pen, { x, y, width, height }, { node, ills }) {
   const ill = ills.length ? [{ text: condition(node, ills), short: "", tone: isGone(node) ? "" : "warn" }] : [];
   if (isSite && !isGone(node)) spoolBar(pen, { x: left, y: (height >= 70 ? y + height / 2 : foot) - 9, width: right - left, height: 18 }, node.fields);
   const overload = isSwamped(node.fields) ? [{ text: t("overloaded"), short: "", tone: "warn" }] : [];
-  const notes = isGone(node) ? [] : [...overload, ...notesOf(node)];
+  const notes = isGone(node) ? [] : [...overload, ...notesOf(node, linked)];
   flow(pen, lines, [...notes.filter(({ tone }) => tone), ...ill, ...notes.filter(({ tone }) => !tone)]);
 }
 
@@ -156,10 +156,11 @@ export function drawConnectQueue(pen, { x, y, width, height }, count, scale) {
   const large = (height > 60 ? 16 : 14) * scale;
   const labels = [[connectQueueText(count), large], [connectQueueText(count), 13 * scale], [t("{count} queued", { count: number(count) }), large], [brief(count), large]];
   const [words, size] = labels.find((label) => widthOf(pen, ...label, 700) <= width) ?? ["", large];
-  const room = height - (words ? size + 4 : 0);
+  const room = height - (words ? size + 7 : 0);
   const pitch = Math.floor(Math.max(MIN_DOT_PITCH, Math.min(Math.sqrt((width * Math.max(0, room)) / count), MAX_DOT_PITCH * scale, width / 2)));
-  const columns = Math.max(1, Math.floor(width / pitch));
-  const rows = Math.max(1, Math.min(Math.ceil(count / columns), Math.floor(room / pitch)));
+  const fitting = Math.max(1, Math.floor(width / pitch));
+  const rows = Math.max(1, Math.min(Math.ceil(count / fitting), Math.floor(room / pitch)));
+  const columns = Math.min(fitting, Math.ceil(count / rows)); // a short last row would look as if the label covered it
   const shown = Math.min(count, rows * columns);
   const used = Math.min(shown, columns) * pitch;
   const left = Math.round(x + (width - used) / 2);
@@ -170,6 +171,6 @@ export function drawConnectQueue(pen, { x, y, width, height }, count, scale) {
     pen.line(left + pitch / 2, y + (row + 0.5) * pitch, left + pitch * (across - 0.4), y + (row + 0.5) * pitch, theme.hues[3], pitch * 0.76, 1, [0, pitch]);
   }
   const length = widthOf(pen, words, size, 700) + 8;
-  if (words) pen.rect(x + (width - length) / 2, y + rows * pitch + 1, length, size + 4, theme.surface, 0.9, 4);
-  pen.text(x + width / 2, y + rows * pitch + size / 2 + 3, words, { size, weight: 700, colour: theme.hues[3], align: "center" });
+  if (words) pen.rect(x + (width - length) / 2, y + rows * pitch + 4, length, size + 4, theme.surface, 0.9, 4);
+  pen.text(x + width / 2, y + rows * pitch + size / 2 + 6, words, { size, weight: 700, colour: theme.hues[3], align: "center" });
 }
