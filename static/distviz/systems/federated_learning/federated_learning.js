@@ -50,7 +50,19 @@ export class Picture extends Cards {
   }
 
   legend() {
-    return clientLegend(this.federation.clients, this.boxes.find((_, place) => place !== this.plan.server));
+    const { server, held, clients } = this.federation;
+    const training = clients.filter(({ node, held: own }) => node.state === "up" && own.doing === "training");
+    const bar = (words, colour) => ({ key: `${words} ${colour}`, words, draw: (context, x, y) => drawProgress(context, { x: x - 8, y, width: 16, height: 3 }, 1, colour) });
+    return [
+      ...clientLegend(clients, this.boxes.find((_, place) => place !== this.plan.server)),
+      training.length > 0 && bar(t("progress of local training"), this.#trainingColour(training.at(-1))),
+      server.state === "up" && held.phase === "training" && held.deadline_ns > held.began_ns && bar(t("time until the deadline"), this.theme.unknown),
+    ];
+  }
+
+  /** Pale on the filled footer of a poisoning or late client. */
+  #trainingColour({ poisoning, activity }) {
+    return poisoning || activity === "late" ? this.theme.line2 : this.theme.accent;
   }
 
   place(nodes) {
@@ -114,8 +126,9 @@ export class Picture extends Cards {
     const { server, held, clients } = this.federation;
     const bar = ({ id, state }, from_ns, until_ns, colour) => state === "up" && from_ns <= t_ns && t_ns < until_ns
       && enlarged(context, this.boxes[index.get(id)], (box) => drawProgress(context, box, (t_ns - from_ns) / (until_ns - from_ns), colour));
-    for (const { node, held: own, activity, poisoning } of clients) {
-      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, poisoning || activity === "late" ? this.theme.line2 : this.theme.accent);
+    for (const client of clients) {
+      const { node, held: own } = client;
+      if (own.doing === "training") bar(node, own.from_ns, own.until_ns, this.#trainingColour(client));
     }
     if (held.phase === "training") bar(server, held.began_ns, held.deadline_ns, this.theme.unknown);
   }
@@ -131,13 +144,13 @@ export class Picture extends Cards {
 export function headline({ nodes, gauges }) {
   const federation = federationOf(nodes);
   const { held, clients } = federation;
-  const some = (key, title, count, tone) => count > 0 && { key, title, value: number(count), tone };
+  const some = (key, title, count, tone) => count > 0 && { key, title, value: t("{done} of {all}", { done: number(count), all: number(clients.length) }), tone };
   return [
     { key: "round", title: t("round"), value: t("{done} of {all}", { done: number(roundShown(federation)), all: number(held.rounds) }) },
     { key: "traffic", title: t("sent"), value: Number.isFinite(gauges.traffic) ? trafficText(gauges.traffic) : t("unknown") },
     held.epsilon > 0 && { key: "epsilon", title: t("privacy budget used"), value: `ε ${three(held.epsilon)}` },
-    some("poisoning", t("poisoning"), clients.filter(({ poisoning }) => poisoning).length, "bad"),
-    some("late", t("late"), countOf(federation, "late"), "warn"),
+    some("poisoning", t("poisoning clients"), clients.filter(({ poisoning }) => poisoning).length, "bad"),
+    some("late", t("late clients"), countOf(federation, "late"), "warn"),
     some("dropped", t("dropped out"), countOf(federation, "dropped"), "warn"),
   ].filter(Boolean);
 }

@@ -43,11 +43,13 @@ export function drawRounds(context, box, federation, theme) {
   if (!curve.length) return;
   const line = curve.flatMap(({ round, accuracy }) => at(round, accuracy));
   pen.poly([...at(0, 0), ...line, ...at(last.round, 0)], theme.accent, 0.1);
-  drawWire(context, curve.flatMap((record) => at(record.round, weakestOf(record).share)), theme.ink3, 1.5, [4, 3]);
+  const weakest = weakestOf(last);
+  const worst = { ...weakest, colour: last.round > 0 && weakest.share < POOR ? theme.unknown : theme.ink2 };
+  drawWire(context, curve.flatMap((record) => at(record.round, weakestOf(record).share)), worst.colour, roomy ? 3 : 2, [6, 5]);
   if (before) drawAttack(pen, at(before.round, 1)[0], plot);
   drawWire(context, line, theme.accent, roomy ? 3.5 : 2.5);
   pen.ring(...line.slice(-2), roomy ? 5.5 : 4, theme.surface, 1.5, colour);
-  if (roomy && plot.width > 220 && last.round > 0) nameWeakest(context, at(last.round, weakestOf(last).share), at(last.round, last.accuracy)[1], plot, theme);
+  if (roomy && plot.width > 220 && last.round > 0) nameWeakest(context, at(last.round, worst.share), at(last.round, last.accuracy)[1], plot, worst, theme);
 }
 
 /** `attack`: the x of the attack's label among the round labels. */
@@ -72,12 +74,14 @@ function drawAttack(pen, x, plot) {
 }
 
 /** Labels the weakest digit's line: after its end if there is space, else below or above it. `other`: the y of the other line's end. */
-function nameWeakest(context, [x, y], other, plot, theme) {
+function nameWeakest(context, [x, y], other, plot, { digit, share, colour }, theme) {
+  const pen = new CanvasPen(context, theme);
+  const words = t("worst digit ({digit}): {share}", { digit, share: percent(share) });
   const low = y > plot.y + plot.height - 24;
-  const behind = x < plot.x + plot.width - 90;
+  const behind = x < plot.x + plot.width - pen.width(words, 11, 650) - 12;
   if (low && y - other < 24) return;
-  const down = low ? -10 : behind ? 5 : 17;
-  new CanvasPen(context, theme).text(x + (behind ? 9 : 0), y + down, t("worst digit"), { size: 11, colour: theme.ink3, align: behind ? "left" : "right", halo: theme.surface });
+  const down = low ? -12 : behind ? 5 : 17;
+  pen.text(x + (behind ? 9 : 0), y + down, words, { size: 11, weight: 650, colour, align: behind ? "left" : "right", halo: theme.surface });
 }
 
 /** One bar per digit for its test accuracy. */
