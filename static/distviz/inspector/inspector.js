@@ -25,6 +25,7 @@ export function Inspector({ desk, open }) {
   const many = desk.lanes.value.length > 1;
   const changed = (!selection || isHit(desk, selection)) && html`<${Changed} lanes=${desk.lanes.value} most=${many ? 3 : 6} />`;
   const changeLast = many && !selection; // a table for each lane would push the lanes' counters out of view
+  const concepts = !selection && html`<${ScenarioConcepts} desk=${desk} />`;
   return html`<aside class="inspector" aria-label=${t("Inspector")}>
     <header class="inspector-head">
       <h2>${title}</h2>
@@ -33,8 +34,8 @@ export function Inspector({ desk, open }) {
     </header>
     <div class="inspector-body" tabindex="0" role="group" aria-label=${title}>
       ${!changeLast && changed}
-      ${!selection && html`<${ScenarioConcepts} desk=${desk} />`}
+      ${!many && concepts}
       <${desk.kernel.Body} desk=${desk} selection=${selection} t_ns=${t_ns} version=${version} />
-      ${changeLast && changed}</div>
+      ${changeLast && changed}${many && concepts}</div>
   </aside>`;
 }
