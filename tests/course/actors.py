@@ -90,7 +90,7 @@ def values(run, replica, t_ns):
 
 
 def numbers(*written):
-    """Written values as the picture labels them: "2.82" is #82."""
+    """The counters of written values: 82 for "2.82", which the picture labels C82."""
     return [int(value.rpartition(".")[2]) for value in written]
 
 

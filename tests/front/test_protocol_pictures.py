@@ -29,7 +29,7 @@ MOMENTS = {
     "commit-crash-all-voted-yes": (4.5, {"coordinator-0": "crashed", "participant-0": "blocked.* voted yes on a7"}),
     "commit-three-phase-cut-in-two": (4.6, {"participant-0": "committed a1", "participant-1": "aborted a1"}),
     "commit-deadlocks": (0.77, {"participant-0": "deadlock.* a12 waits for"}),
-    "store-cut-available": (40, {"replica-3": r"x ?= ?#259", "replica-0": r"x ?= ?#270", "client-4": "stale read"}),
+    "store-cut-available": (40, {"replica-3": r"x ?= ?[DE]259", "replica-0": r"x ?= ?[A-C]270", "client-4": "stale read"}),
     "store-split-brain": (3.1, {"replica-0": "split brain", "replica-1": "split brain"}),
 }
 """Scenario -> (a second of its story, {node: a pattern of what its card must say then})."""
@@ -59,19 +59,19 @@ class Probe:
 
 def unexplained_abbreviations(texts, legend):
     """The words in `texts` that a newcomer cannot read, even with the legend."""
-    definitions = " ".join(line for line in legend if re.search(" = |: transactions", line))
+    definitions = " ".join(line for line in legend if re.search(" = |: transaction", line))
     explained = set(re.findall(r"\b([a-z]+)\d+\b", definitions))
     found = []
     for text in texts:
         found += [word for word in re.findall(r"\b[A-Za-z]{1,2}\b", text) if word not in SHORT_WORDS and not NAMES.fullmatch(word)]
         found += [word for word in re.findall(r"\b[a-z]{1,2}\d+\b", text) if re.sub(r"\d+", "", word) not in explained]
         found += re.findall(r"\d+\.[a-z]\d+|\d+\.\d+(?![\d”]| ?m?s\b)|\+\d+$|\w+…", text)
-        found += [] if any(line.startswith("#7") for line in legend) else re.findall(r"#\d+", text)
+        found += [] if any(line.startswith("A…, B…") for line in legend) else re.findall(r"\b[A-Z]\d+", text)
         found += [] if "x= write, x? read" in legend else re.findall(r"^\w[?=]$", text)
     return found
 
 
-@pytest.mark.parametrize("text", ["Pm", "pr co", "c e", "told b5 commit +5", "x 0.452", "21.p0", "s0", "x = #4", "x?", "open tran…"])
+@pytest.mark.parametrize("text", ["Pm", "pr co", "c e", "told b5 commit +5", "x 0.452", "21.p0", "s0", "x = B4", "x?", "open tran…"])
 def test_abbreviation_check_rejects_cryptic_text(text):
     assert unexplained_abbreviations([text], ["Prepare", "c0 = client-0"])
 
@@ -123,6 +123,21 @@ def test_reads_marked_as_stale_are_those_that_the_checker_finds(page, site, key,
         pass
     found = set(witnesses(of_rows(playing.told))["stale"])
     assert set(Probe(page, site, key).call("staleReads")) == found and bool(found) == any_stale
+
+
+def test_writes_of_two_clients_with_the_same_counter_look_different(page, site):
+    texts = Probe(page, site, "raft-stale-read").look(DESK, 2.23)["texts"]
+    assert len({text for text in texts if re.fullmatch("x=[A-F]40", text)}) == 2
+
+
+def test_cards_do_not_contradict_each_other(page, site):
+    def cards(key):
+        return Probe(page, site, key).look(DESK, MOMENTS[key][0])["cards"]
+
+    assert all("diverged" in text for node, text in cards("store-cut-available").items() if node.startswith("replica"))
+    assert not re.search("stale|newest", " ".join(text for node, text in cards("store-split-brain").items() if node.startswith("replica")))
+    assert "19 entries behind" in cards("multi-paxos-isolated-leader")["server-2"]
+    assert cards("commit-three-phase-cut-in-two")["coordinator-0"].count("a1") == 1
 
 
 def test_value_given_by_a_user_is_not_shortened(page, site):

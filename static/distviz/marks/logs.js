@@ -56,7 +56,7 @@ function drawLog(context, log, nth, marked, view) {
   const y = area.y + area.head + nth * area.row;
   const gone = isGone(node);
   const leads = !gone && Boolean(statusOf(node.fields, hues)?.leads);
-  if (isNew(painted, `name ${nth}`, [node.id, gone, leads, node.hue, marked])) {
+  if (isNew(painted, `name ${nth}`, [node.id, gone, leads, marked])) {
     cleared(context, area.x - 4, y, area.label + 2, area.row);
     painted.set(`short ${nth}`, drawName(context, y, node, { gone, leads, marked }, view));
   }
@@ -65,7 +65,7 @@ function drawLog(context, log, nth, marked, view) {
   const over = columns.filter(({ index = Infinity, from = index }) => from <= compacted);
   if (isNew(painted, `snapshot ${nth}`, [compacted, over.length, over.at(-1)?.until, gone])) {
     cleared(context, area.x + area.label - 2, y, area.width - area.label + 4, area.row);
-    columns.forEach((_, index) => painted.delete(`${nth} ${index}`));
+    columns.forEach((_, index) => [`${nth} ${index}`, `text ${nth} ${index}`].forEach((name) => painted.delete(name)));
     if (over.length) drawSnapshot(context, y, compacted, over, view);
   }
   columns.forEach(({ x, width, index, from, until, differs }, position) => {
@@ -80,7 +80,9 @@ function drawLog(context, log, nth, marked, view) {
       const full = !found?.voted && index <= log.committed;
       const stored = found !== null && isStored(log, index);
       const look = { full, stored, differs, gap: isGap(log, index) };
-      if (isNew(painted, `${nth} ${position}`, [index, found?.entry, ...Object.values(look)])) drawCell(context, cleared(context, ...box), found, look, view);
+      if (isNew(painted, `${nth} ${position}`, [index, found?.entry, ...Object.values(look)])) {
+        painted.set(`text ${nth} ${position}`, drawCell(context, cleared(context, ...box), found, look, view));
+      }
     }
   });
   context.globalAlpha = 1;
@@ -108,14 +110,14 @@ function drawHead(context, { index, from, until, differs }, box, { theme }) {
   context.fillText(text.find((option) => textWidth(context, option) <= width - 2) ?? text.at(-1), x + width / 2, y + height / 2);
 }
 
-/** The node's name; a leader's name has its hue as background. Returns whether it was abbreviated. */
+/** The node's name; a leader's name is highlighted. Returns whether it was abbreviated. */
 function drawName(context, y, node, { gone, leads, marked }, { area, theme }) {
   const { x, row, label } = area;
   const size = Math.max(11, Math.min(17, row * 0.45));
   const box = [x, y + 2, label - 6, row - 4];
   if (leads) {
     roundRect(context, ...box, 5);
-    context.fillStyle = node.hue >= 0 ? hueColour(theme, node.hue) : theme.accent;
+    context.fillStyle = theme.accent;
     context.fill();
   }
   if (marked) {
@@ -174,11 +176,11 @@ function dots(context, { x, y, width, height }, goesOn, theme) {
   }
 }
 
-/** The cell of a log at one index, which may be empty. */
+/** The cell of a log at one index, which may be empty. Returns the text of its command. */
 function drawCell(context, place, found, { full, stored, differs, gap }, { hues, theme, valueWords }) {
   if (differs) drawDiffering(context, place, theme);
   if (gap) drawGap(context, place, theme);
-  if (!found) return;
+  if (!found) return "";
   const { entry, command } = found;
   const box = { x: place.x, y: place.y + 2, width: place.width - 3, height: place.height - 4 };
   const colour = hueColour(theme, hueOf(entry, hues));
@@ -197,9 +199,15 @@ function drawCell(context, place, found, { full, stored, differs, gap }, { hues,
   context.textAlign = "center";
   const term = termText(entry, hues);
   const what = commandText(command, valueWords);
-  const two = term && box.height + 4 >= TWO_LINES;
-  write(context, box, two ? 0.36 : 0.52, 700, Math.min(20, box.height * (two ? 0.46 : 0.6)), term ? [term] : what, theme);
-  if (two) write(context, box, 0.78, 500, box.height * 0.3, what, theme);
+  const two = box.height + 4 >= TWO_LINES;
+  const small = box.height * 0.3;
+  if (!term && two && typeof command.value === "string") {
+    write(context, box, 0.3, 500, small, [`${command.key} =`], theme);
+    return write(context, box, 0.72, 500, small, [valueWords(command.value), "…"], theme);
+  }
+  if (!term) return write(context, box, 0.52, 500, small, what, theme);
+  write(context, box, two ? 0.34 : 0.52, 700, Math.min(20, box.height * (two ? 0.46 : 0.6)), [term], theme);
+  return two ? write(context, box, 0.74, 500, small, what, theme) : "";
 }
 
 function drawGap(context, { x, y, width, height }, theme) {
@@ -209,13 +217,15 @@ function drawGap(context, { x, y, width, height }, theme) {
   Object.assign(context, { strokeStyle: theme.unknown, lineWidth: 1.5 }).stroke();
 }
 
-/** Writes the first of `texts` (longest first) that fits, in a smaller font if needed. */
+/** Writes the first of `texts` (longest first) that fits, in a smaller font if needed, and returns it. */
 function write(context, { x, y, width, height }, at, weight, size, texts, theme) {
   const fits = (text) => [size, Math.min(size, 14), 11].some((px) => {
     context.font = `${weight} ${Math.max(11, px)}px ${theme.font}`;
-    return textWidth(context, text) <= width - 5;
+    return textWidth(context, text) <= width - (width < 32 ? 5 : 7);
   });
-  context.fillText(texts.find(fits) ?? "–", x + width / 2, y + height * at + 0.5);
+  const text = texts.find(fits) ?? "–";
+  context.fillText(text, x + width / 2, y + height * at + 0.5);
+  return text;
 }
 
 /** The number of an entry's term or ballot, or "" if it has none. */
@@ -234,7 +244,7 @@ function legendOf(logs, { area, columns, hues, painted }) {
   const cells = logs.flatMap((log) => columns.filter(({ index }) => index > log.compacted && entryAt(log, index)).map(({ index }) => ({ log, index, ...entryAt(log, index) })));
   const isFull = ({ log, index, voted }) => !voted && index <= log.committed;
   const termed = ({ entry }) => termText(entry, hues) !== "";
-  const commands = cells.filter((cell) => area.row >= TWO_LINES || !termed(cell)).map(({ command }) => command).filter(({ key }) => typeof key === "string");
+  const abbreviated = [...painted.values()].some((text) => typeof text === "string" && /[=?]$/.test(text));
   const grey = (theme) => theme.ink3;
   return [
     cells.some(termed) && { ...hueEntry(hues.names[0]), words: t("colour, number: {name}", { name: plainWord(hues.names[0]) }) },
@@ -246,7 +256,7 @@ function legendOf(logs, { area, columns, hues, painted }) {
       && { key: "gap", words: t("missing entry"), draw: (context, x, y, theme) => drawGap(context, { x: x - 7, y: y - 8, width: 16, height: 16 }, theme) },
     columns.some(({ differs }) => differs) && { key: "differs", words: t("≠ logs diverge"), draw: swatch((theme) => theme.failedSoft) },
     cells.some(({ command }) => command.f === "no-op") && area.cell < 48 && cells.some((cell) => area.row >= TWO_LINES || !termed(cell)) && { key: "no-op", words: t("–: no-op") },
-    commands.length > 0 && { key: "commands", words: t("x= write, x? read"), values: commands.map(({ value }) => value) },
+    abbreviated && { key: "commands", words: t("x= write, x? read") },
     ...logs.filter((_, nth) => painted.get(`short ${nth}`)).map(({ node }) => shortNameEntry(node)),
   ].filter(Boolean);
 }

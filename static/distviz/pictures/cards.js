@@ -57,8 +57,8 @@ export class Picture {
     this.timed = false;
     this.drawTimers(top, shown, timers, view.t_ns);
     this.couriers.place(view, this.wires, this.boxes);
-    this.#drawLegend(shown, view);
     Object.assign(this.couriers, { obstacles: [...(this.wires.labels ?? []), ...this.textAreas()], bottom: this.height });
+    this.#drawLegend(shown, view);
     this.couriers.draw(top, view, this.width, this.boxes, this.theme);
     return shown;
   }
@@ -72,7 +72,7 @@ export class Picture {
       ...this.legend(shown, view), coloured && hueEntry(this.system.hue[0]), ...this.nodeEntries.flat(),
       ...[...(this.wires.marks ?? [])].map(markEntry), this.timed && markEntry("timer"),
     ]);
-    strip.indented = couriers.every > 1;
+    strip.indented = couriers.every > 1 || view.store.segment(shown.number)?.meta.messages?.stride > 1;
     strip.draw(context, couriers.explain(view, this.talk.kindsBy(view.t_ns), others, (entries) => strip.fits(context, entries, theme), theme), theme);
   }
 

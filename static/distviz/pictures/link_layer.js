@@ -23,7 +23,7 @@ export class Wires {
     this.talk = talk;
     this.ways = new Map();
     this.drawn = null;
-    /** What the last `draw` painted: the boxes of its labels, and the keys of its marks in marks/legend_entries.js. */
+    /** What the last `draw` painted: the boxes of its labels and chips, and the keys of its marks in marks/legend_entries.js. */
     this.labels = [];
     this.marks = new Set();
   }
@@ -103,6 +103,7 @@ export class Wires {
   #chip(context, one, there, back, count, theme) {
     const size = count > 24 ? 4.5 : count > 8 ? 6.5 : 8.5;
     const [x, y] = this.seen(one, size);
+    this.labels.push({ x: x - size, y: y - size, width: 2 * size, height: 2 * size });
     this.marks.add(there && back ? "cut" : "one_way");
     if (there && back) return cutChip(context, x, y, size, theme);
     const [x0, y0] = along(one, 0.45, false, [0, 0], 0);

@@ -44,16 +44,11 @@ export class Couriers {
 
   /** Find out what is to be drawn at t: `view` as Picture.draw gets it; `wires` and `boxes` say where. */
   place({ store, t_ns, linger_ns, dots_at_most }, wires, boxes) {
-    flying(store, t_ns, linger_ns, this.buffer, this.every);
-    this.#thin(dots_at_most);
+    const count = () => flying(store, t_ns, linger_ns, this.buffer, this.every).count;
+    while (count() < dots_at_most * 0.4 && this.every > 1) this.every /= 2; // at once: a paused picture has no next frame
+    if (this.buffer.count > dots_at_most) this.every *= 2;
     const queues = new Map();
     for (let at = 0; at < this.buffer.count; at += 1) this.#put(at, wires, boxes, queues);
-  }
-
-  /** From the next frame on fewer where there are too many, more where there is room. */
-  #thin(at_most) {
-    if (this.buffer.count > at_most) this.every *= 2;
-    else if (this.every > 1 && this.buffer.count < at_most * 0.4) this.every /= 2;
   }
 
   #put(at, wires, boxes, queues) {
@@ -99,7 +94,7 @@ export class Couriers {
    *  with `others` among them. Kinds in flight come first. `fits(entries)`: whether the legend has room for these. */
   explain({ store }, kinds, others, fits, theme) {
     const { count, kind, look } = this.buffer;
-    const drawn = Array.from({ length: count }, (_, at) => at).filter((at) => !Number.isNaN(this.x[at]));
+    const drawn = Array.from({ length: count }, (_, at) => at).filter((at) => !Number.isNaN(this.x[at]) && !this.obstacles.some((box) => near(box, this.x[at], this.y[at], 4)));
     const looks = new Set(drawn.map((at) => look[at]));
     const current = new Set(drawn.map((at) => kind[at]));
     const states = [[LOOK.DEAD, "lost"], [LOOK.WAITING, "queued"], [LOOK.TRAIL, "delivered"]].filter(([seen]) => looks.has(seen)).map(([, key]) => markEntry(key));
@@ -171,7 +166,6 @@ export class Couriers {
     const letters = width < 900 ? 11 : 13;
     const labelled = new Set();
     Object.assign(context, { font: `550 ${letters}px ${theme.font}`, textAlign: "left", textBaseline: "middle" });
-    Object.assign(context, { lineWidth: 3, lineJoin: "round", strokeStyle: theme.surface, fillStyle: theme.ink2 });
     for (let at = 0; at < count; at += 1) {
       if (!this.visible[at] || look[at] === LOOK.DEAD || ((count > TITLED_UP_TO || width < 520) && labelled.has(kind[at]))) continue;
       const text = titleOf(store, kind[at]);
@@ -182,7 +176,8 @@ export class Couriers {
       if (!box) continue;
       taken.push(box);
       labelled.add(kind[at]);
-      context.strokeText(text, box[0], this.y[at] + 0.5);
+      Object.assign(context, { fillStyle: theme.surface }).fillRect(box[0] - 2, box[1], length + 4, box[3]); // hides the links behind it
+      context.fillStyle = theme.ink2;
       context.fillText(text, box[0], this.y[at] + 0.5);
     }
   }

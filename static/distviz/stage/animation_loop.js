@@ -45,7 +45,8 @@ export function startLoop(desk, pictures, feeder) {
         desk.pictured.value = true;
       }
       entry.shown = shown ?? entry.shown;
-      entry.drawn.value = shown ? entry.picture.every * desk.kernel.stride(lane.store.segment(shown.number)) : 1;
+      const empty = !desk.playing.peek() && entry.picture.couriers?.buffer.count === 0;
+      entry.drawn.value = shown && !empty ? entry.picture.every * desk.kernel.stride(lane.store.segment(shown.number)) : 1;
       if (!shown || lane.store.lost(shown.number)) askFor(lane, state_ns);
     });
   }

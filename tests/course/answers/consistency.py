@@ -86,7 +86,7 @@ def stale_read(run):
     stale = [read for read in operations(run, f="read", outcome="ok") if is_stale(run, read) and read["completed_ns"] <= run.until_ns]
     assert all(read["completed_ns"] > run.pause_ns for read in stale) and {read["client"] for read in stale} <= {"client-1"}
     servers = {run.state(read["client"], read["completed_ns"])["asking"] for read in stale}
-    assert numbers(stale[0]["result"], last_write(run, "x")["value"]) == [46, 40]
+    assert [stale[0]["result"], last_write(run, "x")["value"]] == ["0.46", "4.40"]
     return {"old-side": "server-0" in servers, "new-side": "server-1" in servers, "nobody": not stale}
 
 

@@ -64,7 +64,7 @@ function drawBody(context, { x, y, width, height }, { tone }, { node, selected, 
   if (node.state === "paused") hatch(context, { x: x + 1, y: y + 1, width: width - 2, height: height - 2 }, theme.line, 7);
   if (head) {
     roundRect(context, x + 0.5, y + 0.5, width - 1, head - 1, radius);
-    context.fillStyle = hueColour(theme, node.hue, theme.accent);
+    context.fillStyle = tone === "bad" ? edge : theme.accent;
     context.fill();
   }
   outline();

@@ -3,7 +3,6 @@
 import { moment, span } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
 import { plainWord } from "../../marks/field_labels.js";
-import { stringText } from "../../marks/value.js";
 import { operationsOf } from "./operations.js";
 
 /** A stale read stays on the card for this share of the run, and for at most so many operations: the next one often follows at once. */
@@ -21,14 +20,13 @@ export function clientCards(store, t_ns, valueWords) {
     const stale = recent.find((operation, nth) => isOver(operation)
       && (nth === 0 || t_ns - operation.completed_ns <= STALE_FOR.share * store.duration_ns) && operations.missedBy(operation));
     if (stale) return staleCard(stale, operations.missedBy(stale), words, store);
-    if (!recent.length) return { lines: [] };
+    if (!recent.length) return { lines: state === "up" ? [{ text: t("idle") }] : [] };
     return isOver(recent[0]) ? endedCard(recent[0], words) : pendingCard(recent[0], recent.find(isOver), t_ns, words, store);
   };
 }
 
 function staleCard({ key, result, completed_ns }, missed, words, { duration_ns }) {
-  const alike = words(result) === words(missed.value); // two clients' writes of the same number
-  const [value, newer] = [result, missed.value].map(alike ? stringText : words);
+  const [value, newer] = [result, missed.value].map(words);
   return { tone: "bad", lines: [
     { text: [t("stale read at {time}", { time: moment(completed_ns, duration_ns) }), t("stale read")], tone: "bad", strong: true },
     { text: [t("got {key} = {value}", { key, value }), `${key} = ${value}`], strong: true },
@@ -41,7 +39,7 @@ function isTransaction({ f }) {
 }
 
 function subjectOf({ f, key, value }, words) {
-  if (isTransaction({ f })) return [t("transaction")];
+  if (isTransaction({ f })) return [t("in a transaction"), t("transaction")];
   if (f === "read") return [t("read {key}", { key })];
   return f === "write" ? [t("write {key} = {value}", { key, value: words(value) }), t("write {key}", { key })] : [`${plainWord(f)} ${key ?? ""}`.trim()];
 }
@@ -49,14 +47,13 @@ function subjectOf({ f, key, value }, words) {
 function endedCard(operation, words) {
   const { f, key, result, outcome } = operation;
   const subject = { text: subjectOf(operation, words) };
-  if (outcome !== "ok") return { tone: "warn", lines: [{ text: failureWords(operation), tone: "warn", strong: true }, subject] };
+  if (isTransaction(operation) && outcome !== "info") {
+    const [text, tone] = outcome === "ok" ? [t("committed")] : [t("aborted"), "warn"];
+    return { tone, lines: [{ text, tone, strong: Boolean(tone) }, { text: [t("its last transaction"), t("transaction")] }] };
+  }
+  if (outcome !== "ok") return { tone: "warn", lines: [{ text: outcome === "info" ? [t("outcome unknown"), t("no reply")] : t("failed"), tone: "warn", strong: true }, subject] };
   if (f === "read") return { lines: [subject, { text: [t("got {key} = {value}", { key, value: words(result) }), `${key} = ${words(result)}`, words(result)] }] };
-  return { lines: [subject, { text: isTransaction(operation) ? t("committed") : [t("acknowledged"), t("done")] }] };
-}
-
-function failureWords(operation) {
-  if (operation.outcome === "info") return [t("outcome unknown"), t("no reply")];
-  return [isTransaction(operation) ? t("aborted") : t("failed")];
+  return { lines: [subject, { text: [t("acknowledged"), t("done")] }] };
 }
 
 function pendingCard(operation, before, t_ns, words, { duration_ns }) {

@@ -12,7 +12,8 @@ import { reachable } from "./quorum.js";
 const BEHIND_FROM = 8;
 
 /** The Picture of a `protocol`: see `leaderFindings` in status.js, and {status(fields): a server's state in words, roundLine(fields, hue): the
- *  line with its term or ballot, votes(fields): how many it has as a candidate, or else null, applied(fields): its last applied index}. */
+ *  line with its term or ballot, votes(fields): how many it has as a candidate, or else null, applied(fields): its last applied index,
+ *  lagsInApplying: whether lag is counted from that index instead of the end of the log}. */
 export function leaderPicture(protocol) {
   return class extends ProtocolPicture {
     tiers() {
@@ -31,7 +32,7 @@ export function leaderPicture(protocol) {
       const voters = protocol.voters(servers, leaders[0]);
       const newest = Math.max(0, ...servers.filter((node) => !isGone(node)).map(({ fields }) => protocol.applied(fields)));
       const facts = { cut, leaders, voters, newest, logs: logsOf(servers, this.system) };
-      return (node) => (node.role === "server" ? serverCard(node, protocol, facts) : client(node));
+      return (node) => (node.role === "server" ? serverCard(node, protocol, facts) : node.role === "client" ? client(node) : { lines: [{ text: [t("for membership changes"), t("membership")] }] });
     }
   };
 }
@@ -39,7 +40,7 @@ export function leaderPicture(protocol) {
 function serverCard(node, protocol, { cut, leaders, voters, newest, logs }) {
   const { fields } = node;
   const log = logs.find((found) => found.node === node);
-  const lag = newest - log.last;
+  const lag = newest - (protocol.lagsInApplying && !isGone(node) ? protocol.applied(fields) : log.last);
   const behind = lag >= BEHIND_FROM && { text: [tn("{count} entry behind", "{count} entries behind", lag, { count: number(lag) }), t("{count} behind", { count: number(lag) })], tone: "warn", strong: true };
   if (isGone(node)) return { lines: [protocol.leads(fields) && { text: [t("was the leader"), t("was leader")] }, behind].filter(Boolean) };
   const leads = leaders.includes(node);

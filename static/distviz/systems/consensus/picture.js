@@ -17,7 +17,7 @@ import { TierWires, cutOff } from "./links.js";
 const HALO = 4;
 const TONE_WORDS = 3;
 /** A value that a simulated client wrote: the client's number, a dot, and the number of the write, perhaps after a word. */
-const GENERATED = /^(.* )?\d+\.(\d+)$/;
+const GENERATED = /^(.* )?(\d+)\.(\d+)$/;
 
 export class ProtocolPicture extends Logs {
   /** "rows" or "columns": the orientation of the tiers, unless the other one fits much better. */
@@ -67,10 +67,10 @@ export class ProtocolPicture extends Logs {
     return { ...card, lines, tone: wiped ? "bad" : card.tone ?? (ills.length ? "warn" : undefined) };
   }
 
-  /** A written value as the picture shows it: "#452" for a generated "0.452", and a value that a user gave as it is. */
+  /** A written value as the picture shows it: "A452" for client-0's generated "0.452", and a value that a user gave as it is. */
   valueWords(value) {
-    const [, word = "", serial] = GENERATED.exec(value) ?? [];
-    return serial === undefined || this.actions.some(({ params }) => params?.value === value) ? stringText(String(value)) : `${word}#${serial}`;
+    const [, word = "", client, serial] = GENERATED.exec(value) ?? [];
+    return serial === undefined || this.actions.some(({ params }) => params?.value === value) ? stringText(String(value)) : `${word}${clientLetters(Number(client))}${serial}`;
   }
 
   particulars(_node, place) {
@@ -92,11 +92,12 @@ export class ProtocolPicture extends Logs {
 
   legend(shown, view) {
     const entries = super.legend(shown, view);
-    const logged = entries.flatMap(({ values = [] }) => values).map((value) => this.valueWords(value));
-    const numbered = [...logged, ...this.fitted.map(({ text }) => text)].some((text) => /#\d/.test(text));
+    const texts = [...this.cells.values(), ...this.fitted.map(({ text }) => text)];
+    const lettered = texts.some((text) => typeof text === "string" && /\b[A-Z]+\d/.test(text));
     return [
       this.isolated.size > 0 && { key: "isolated", words: t("cut off"), draw: swatch(null, (theme) => theme.failed, [3, 2]) },
-      ...["bad", "warn", "good"].map((tone) => this.#toneEntry(tone)), ...entries, numbered && { key: "value", words: t("#7: a written value") },
+      ...["bad", "warn", "good"].map((tone) => this.#toneEntry(tone)), ...entries,
+      lettered && { key: "value", words: t("A…, B…: written by client-0, client-1") },
     ];
   }
 
@@ -109,7 +110,7 @@ export class ProtocolPicture extends Logs {
   }
 
   hasHues() {
-    return this.described.some(({ leads, lines }) => leads || lines.some(({ hue }) => hue >= 0));
+    return this.described.some(({ lines }) => lines.some(({ hue }) => hue >= 0));
   }
 
   /** A client's broken links are left out where its outline shows the partition: they would hide those between the servers. */
@@ -151,6 +152,11 @@ export class ProtocolPicture extends Logs {
     if (this.fitted[place].complete && !this.fitted[place].short) return "";
     return words.length ? t("{what}: {value}", { what: hit.node, value: words.join(t("; ")) }) : hit.node;
   }
+}
+
+/** "A" for client-0, "B" for client-1, and "AA" after "Z". Counters of different clients have no order, and may be equal. */
+function clientLetters(client) {
+  return (client >= 26 ? clientLetters(Math.floor(client / 26) - 1) : "") + String.fromCharCode(65 + (client % 26));
 }
 
 /** "c0" for client-0, or "cl0" and "co0" where two roles have the same initial. */

@@ -19,6 +19,7 @@ const PROTOCOL = {
   },
   votes: ({ phase, promises }) => (phase === "preparing" ? Object.keys(promises).length : null),
   applied: ({ applied }) => applied,
+  lagsInApplying: true,
 };
 
 export const Picture = leaderPicture(PROTOCOL);

@@ -2,6 +2,7 @@
 
 import { number } from "../../lib/format.js";
 import { t } from "../../lib/text.js";
+import { hueEntry } from "../../marks/legend_entries.js";
 import { isGone } from "../../marks/node.js";
 import { hueOf } from "../../trace/hue.js";
 import { ProtocolPicture } from "../consensus/picture.js";
@@ -16,6 +17,11 @@ export class Picture extends ProtocolPicture {
       { roles: ["proposer"], width: 12, lines: 6 }, { roles: ["acceptor"], width: 12.5, lines: 4 }, { roles: ["learner"], width: 9.5, lines: 4, minor: true },
       { roles: ["server"], width: 12, lines: 7, peers: true },
     ];
+  }
+
+  /** Two proposers may use the same ballot number. */
+  legend(shown, view) {
+    return [...super.legend(shown, view), this.hasHues() && { ...hueEntry("ballot"), words: t("colour: the ballot's proposer") }];
   }
 
   describe(shown, { store }) {
@@ -82,7 +88,7 @@ function proposerCard(node, { acceptors, cut, hues, quorums, rivals }) {
     ...(reached < needed ? [{ text: t("no quorum"), tone: "bad", strong: true }, { text: t("reaches {count} of {all} acceptors, needs {needed}", counts), tone: "bad" }] : []),
     rival && { text: [t("duelling with {node}", { node: rival.id }), t("duelling")], tone: "bad", strong: true },
     tries > 1 && { text: [t("attempt {count}, no success yet", { count: number(tries) }), t("attempt {count}", { count: number(tries) })], tone: rival ? "bad" : undefined },
-    phase === "preparing" && { text: t("promises: {count} of {needed}", gathered) },
+    phase === "preparing" && { text: [t("promises: has {count}, needs {needed}", gathered), t("promises: {count} of {needed}", gathered)] },
     phase === "accepting" && { text: t("waiting for votes") },
   ] };
 }

@@ -13,8 +13,9 @@ function outcomeWords(txn, decision) {
   return decision === "commit" ? t("committed {txn}", { txn }) : t("aborted {txn}", { txn });
 }
 
-function lastOutcome(outcomes, strong) {
-  const [txn, outcome] = Object.entries(outcomes).at(-1) ?? [];
+/** The last of `outcomes`, other than those of transactions that are still `open`. */
+function lastOutcome(outcomes, strong, open = {}) {
+  const [txn, outcome] = Object.entries(outcomes).findLast(([name]) => !(name in open)) ?? [];
   return txn !== undefined && { text: outcomeWords(txn, outcome.decision), strong };
 }
 
@@ -25,7 +26,7 @@ export function coordinatorCard(node, { doubts }) {
   const more = open.length - LISTED;
   const lines = [
     ...open.slice(0, LISTED).map(([txn, transaction]) => ({ text: progressWords(txn, transaction), strong: open.length === 1 })),
-    more > 0 && { text: t("and {count} more", { count: number(more) }) }, lastOutcome(node.fields.told, !open.length),
+    more > 0 && { text: t("and {count} more", { count: number(more) }) }, lastOutcome(node.fields.told, !open.length, node.fields.open),
   ].filter(Boolean);
   return { status: open.length ? "" : t("idle"), obvious: true, lines };
 }
@@ -34,7 +35,8 @@ function progressWords(txn, { state, votes, branches }) {
   const values = { txn, count: number(votes.length), all: number(branches.length) };
   return {
     working: t("{txn}: acquiring locks", values), voting: t("{txn}: {count} of {all} votes", values), precommitting: t("{txn}: pre-committing", values),
-    deciding: t("{txn}: logging the decision", values), committing: t("{txn}: sending commit", values), aborting: t("{txn}: sending abort", values),
+    deciding: t("{txn}: logging the decision", values), aborting: t("{txn}: sending abort", values),
+    committing: [t("{txn}: committed, awaiting acks", values), t("{txn}: sending commit", values)],
   }[state] ?? t("{txn}: asking for the outcome", values);
 }
 
@@ -92,7 +94,7 @@ function doubtLines({ node, txn, age_ns, overdue, blocked }) {
 
 function waitLine(txn, fields, { deadlocked }) {
   const [holder] = holdersFor(txn, fields);
-  const text = holder ? [t("{txn} waits for a lock of {holder}", { txn, holder }), t("{txn} waits for {holder}", { txn, holder })] : t("{txn} waits for a lock", { txn });
+  const text = holder ? [t("{txn} waits for {holder}'s lock", { txn, holder }), t("{txn} waits for {holder}", { txn, holder })] : t("{txn} waits for a lock", { txn });
   return { text, tone: deadlocked.has(txn) ? "bad" : "warn", strong: deadlocked.has(txn) };
 }
 

@@ -1,6 +1,6 @@
 // The picture of atomic commit: what each coordinator is deciding, and each participant's votes, locks and outcomes.
 
-import { t } from "../../lib/text.js";
+import { t, tn } from "../../lib/text.js";
 import { drawWire } from "../../marks/wire.js";
 import { clientCards } from "../consensus/clients.js";
 import { ProtocolPicture } from "../consensus/picture.js";
@@ -32,10 +32,12 @@ export class Picture extends ProtocolPicture {
   }
 
   legend(shown, view) {
-    const named = this.fitted.some(({ text }) => /\b[a-z]\d/.test(text));
+    const shownNames = this.fitted.flatMap(({ text }) => text.match(/\b[a-z]\d+/g) ?? []).sort();
+    const examples = shownNames.filter((name, nth) => name[0] !== shownNames[nth - 1]?.[0]).slice(0, 2);
+    const names = examples.join(t(", "));
     const draw = (context, x, y, theme) => drawWire(context, [x - 7, y, x + 7, y], theme.unknown, 2.5, [5, 3]);
     return [
-      named && { key: "transaction", words: t("a7, b2: transactions") },
+      examples.length > 0 && { key: "transaction", words: tn("{names}: transaction", "{names}: transactions", examples.length, { names }) },
       this.#overdue().length > 0 && { key: "doubt", words: t("waiting for the decision"), draw }, ...super.legend(shown, view),
     ];
   }

@@ -2,8 +2,8 @@
 
 /** A Map from a replica's id to [{key, values: several if they are siblings, standing}], by key. `standing` compares it with the running
  *  replicas: "same", or "newest" or "stale" by the versions' tags, or "differs" where versions have no order. `complete`: whether every
- *  replica should have every key, so that a missing one is stale. */
-export function replicaKeys(nodes, complete) {
+ *  replica should have every key, so that a missing one is stale. `ordered`: false if tags do not tell which write came last. */
+export function replicaKeys(nodes, complete, ordered = true) {
   const replicas = nodes.filter((node) => heldBy(node) !== null);
   const running = replicas.filter(({ state }) => state === "up" || state === "paused").map(heldBy);
   const all = [...new Set(running.flatMap(Object.keys))];
@@ -12,17 +12,17 @@ export function replicaKeys(nodes, complete) {
     const keys = [...new Set([...Object.keys(store), ...(complete ? all : [])])].sort();
     return [node.id, keys.map((key) => {
       const others = running.filter((other) => complete || key in other).map((other) => other[key] ?? null);
-      return { key, values: stateOf(store[key] ?? null), standing: standingOf(store[key] ?? null, others) };
+      return { key, values: stateOf(store[key] ?? null), standing: standingOf(store[key] ?? null, others, ordered) };
     })];
   }));
 }
 
-function standingOf(state, others) {
+function standingOf(state, others, ordered) {
   const text = JSON.stringify(stateOf(state));
   const different = others.filter((other) => JSON.stringify(stateOf(other)) !== text);
   if (!different.length) return "same";
   if (state === null) return "stale";
-  if (different.some((other) => other !== null && !(other.tag && state.tag))) return "differs";
+  if (different.some((other) => other !== null && !(ordered && other.tag && state.tag))) return "differs";
   return different.some((other) => other !== null && isLater(other.tag, state.tag)) ? "stale" : "newest";
 }
 
