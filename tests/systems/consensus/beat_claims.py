@@ -202,7 +202,7 @@ STORE = {
         lambda at: at.down() == ["replica-1"], lambda at: not at.down() and at["majority_up"] == 1,
         lambda at: len(at.down()) == 2 and at.just("", "fail")],
     "store-write-skew": [lambda at: at.on_call() == 1 and any(node.prepared for node in at.replica), lambda at: at.on_call() == 0],
-    "store-lost-update": [lambda at: at.ok, lambda at: at["lost_updates"] == 1],
+    "store-lost-update": [lambda at: at.ok, lambda at: at["lost_updates"] == 2 and at.just("txn")],
     "store-in-doubt": [
         lambda at: at["refused"], lambda at: at.down() == ["replica-0"] and at.replica[1].prepared,
         lambda at: at.replica[1].prepared and at.ok[-1].completed_ns < 4.5 * S,

@@ -1,24 +1,29 @@
 // The picture of a replicated store: what each client last did, and the value of each key on each replica, marked where it is stale.
 
 import { number } from "../../lib/format.js";
-import { t, tn } from "../../lib/text.js";
+import { t } from "../../lib/text.js";
 import { swatch } from "../../marks/legend_entries.js";
 import { isGone } from "../../marks/node.js";
 import { clientCards } from "../consensus/clients.js";
 import { ProtocolPicture } from "../consensus/picture.js";
 import { actingPrimaries } from "./status.js";
 import { replicaKeys } from "./trace/copies.js";
+import { transactionCards, transactionTiers } from "./transaction_cards.js";
 
 const KEY_LINES = 4;
 
 export class Picture extends ProtocolPicture {
+  keys = new Map();
+
   tiers() {
+    if (this.transactional) return transactionTiers(this.transactional);
     const lines = 3 + Math.min(KEY_LINES, this.keyCount);
     return [{ roles: ["client"], width: 10, lines: 4.2, minor: true }, { roles: ["replica"], width: 10.5, lines, peers: true }];
   }
 
   draw(view) {
     this.keyCount = view.store.config?.keys ?? KEY_LINES;
+    this.transactional = view.store.config?.replication?.name === "transactions" ? view.store.config : null;
     return super.draw(view);
   }
 
@@ -30,42 +35,48 @@ export class Picture extends ProtocolPicture {
 
   describe({ nodes, t_ns }, { store }) {
     const words = (value) => this.valueWords(value);
+    if (this.transactional) {
+      const card = transactionCards({ nodes, t_ns }, store, words);
+      return (node) => (node.role === "oracle" ? serviceCard(node) : card(node));
+    }
     const client = clientCards(store, t_ns, words);
     const { replication = {}, replicas } = store.config ?? {};
-    if (this.known !== nodes) Object.assign(this, { known: nodes, keys: replicaKeys(nodes, replication.name !== "transactions" && !(replication.n < replicas)) });
     const primaries = actingPrimaries(nodes, t_ns, store.config);
+    const ordered = primaries.length < 2; // in a split brain, the write that will be discarded may be the latest
+    if (this.known !== nodes || this.ordered !== ordered) {
+      Object.assign(this, { known: nodes, ordered, keys: replicaKeys(nodes, !(replication.n < replicas), ordered) });
+    }
     return (node) => {
-      if (node.role === "replica") return replicaCard(node, this.keys.get(node.id) ?? [], primaries, words);
-      return node.role === "client" ? client(node) : serviceCard(node);
+      if (node.role === "replica") return replicaCard(node, this.keys.get(node.id) ?? [], primaries, words, replication.name === "chain");
+      return node.role === "client" ? client(node) : serviceCard(node, replication.name === "chain");
     };
   }
 }
 
-function replicaCard(node, keys, primaries, words) {
+function replicaCard(node, keys, primaries, words, chained) {
   const { fields } = node;
   const values = keyLines(keys, words);
-  if (isGone(node)) return { lines: [...(fields.leading === true ? [{ text: t("was the primary") }] : []), ...heldLines(node.durable), ...values.map(({ text }) => ({ text }))] };
+  if (isGone(node)) return { lines: [...(fields.leading === true ? [{ text: chained ? t("was the head") : t("was the primary") }] : []), ...values.map(({ text }) => ({ text }))] };
   const leads = fields.leading === true;
   const rival = primaries.includes(node) && primaries.find((other) => other !== node);
   const hints = Object.keys(fields.hints ?? {}).length;
-  const stale = keys.some(({ standing }) => standing === "stale");
+  const has = (wanted) => keys.some(({ standing }) => standing === wanted);
+  const divergence = has("differs") || (has("stale") && has("newest")) ? t("diverged") : has("stale") ? t("behind") : "";
   const lines = [
     rival && { text: [t("split brain with {node}", { node: rival.id }), t("split brain")], tone: "bad", strong: true },
-    ...heldLines(fields), ...values,
+    ...values,
     hints > 0 && { text: t("hints: {count}", { count: number(hints) }) },
     node.hue >= 0 && fields.epoch > 0 && { text: t("epoch {epoch}", { epoch: number(fields.epoch) }), hue: node.hue },
   ].filter(Boolean);
-  const status = leads ? (primaries.includes(node) || node.state !== "up" ? t("primary") : t("lease expired")) : stale ? t("behind") : keys.some(({ standing }) => standing === "differs") ? t("diverged") : "";
-  return { status, obvious: !leads, leads, tone: rival ? "bad" : keys.some(({ standing }) => standing === "stale" || standing === "differs") ? "warn" : undefined, lines };
+  const title = chained ? chainPosition(node) : leads && t("primary");
+  const status = leads && node.state === "up" && !primaries.includes(node) ? t("lease expired") : title || divergence;
+  return { status, obvious: !leads && !title, leads, tone: rival ? "bad" : divergence ? "warn" : undefined, lines };
 }
 
-/** Prepared transactions and locks. */
-function heldLines(fields) {
-  const [prepared, locks] = [fields.prepared, fields.locks].map((record) => Object.keys(record ?? {}).length);
-  return [
-    prepared > 0 && { text: tn("{count} transaction in doubt", "{count} transactions in doubt", prepared, { count: number(prepared) }), tone: "warn", strong: true },
-    locks > 0 && { text: tn("holds {count} lock", "holds {count} locks", locks, { count: number(locks) }) },
-  ].filter(Boolean);
+/** The end of the chain that a replica is in its own view; "" in the middle or outside. */
+function chainPosition({ id, fields: { view } }) {
+  const [head, tail] = [view.members[0] === id, view.members.at(-1) === id];
+  return head && tail ? t("head and tail") : head ? t("head") : tail ? t("tail") : "";
 }
 
 /** A line for each key. If there are too many, those on which replicas disagree are kept. */
@@ -77,15 +88,17 @@ function keyLines(keys, words) {
 
 function keyLine({ key, values, standing }, words) {
   if (standing === "stale" && values[0] === null) return { text: [t("{key} is missing", { key }), `${key} = –`], strong: true, tone: "warn" };
-  const list = Array.isArray(values[0]) && values[0];
   const value = values.filter((held) => held !== null).map(words).join(" | ") || t("empty");
-  const plain = list ? tn("{key}: {count} item", "{key}: {count} items", list.length, { key, count: number(list.length) }) : `${key} = ${value}`;
+  const plain = `${key} = ${value}`;
   const text = { stale: t("{value} stale", { value: plain }), newest: t("{value} newest", { value: plain }) }[standing] ?? plain;
   return { text: [text, plain, plain.replace(" = ", "=")], strong: true, tone: { stale: "warn", differs: "warn", newest: "good" }[standing] };
 }
 
 /** The master of primary-backup replication, or the timestamp oracle. */
-function serviceCard({ role, fields: { view } }) {
+function serviceCard({ role, fields: { view } }, chained = false) {
   if (role === "oracle") return { lines: [{ text: t("issues timestamps") }] };
-  return { lines: view?.members?.length ? [{ text: t("epoch {epoch}", { epoch: number(view.epoch) }) }, { text: t("primary: {node}", { node: view.members[0] }) }] : [] };
+  if (!view?.members?.length) return { lines: [] };
+  const [first, last] = [{ node: view.members[0] }, { node: view.members.at(-1) }];
+  const roles = chained ? [t("head: {node}", first), t("tail: {node}", last)] : [t("primary: {node}", first)];
+  return { lines: [t("epoch {epoch}", { epoch: number(view.epoch) }), ...roles].map((text) => ({ text })) };
 }
