@@ -27,7 +27,7 @@ from simulator.runs.recordings.storage import described, endpoints_of, formats_o
 from simulator.runs.recordings.uploads import preview_recording, store_architecture, store_recording
 from simulator.runs.owners.retention import last_days, set_kept
 from simulator.runs.runs.bundle import bundle_of
-from simulator.runs.runs.creation import branch_comparison, cancel, create_comparison, create_run
+from simulator.runs.runs.creation import branch_comparison, cancel, change_lanes, create_comparison, create_run
 from simulator.runs.runs.explanation import explained, in_words
 from simulator.runs.runs.exports import (
     document_parts, engine_of_export, export_document, export_history, export_messages, export_requests, export_series, export_text,
@@ -47,7 +47,7 @@ __all__ = [
     "export_replications", "export_requests", "export_results", "export_series", "export_text", "formats_of_logs", "create_assignment", "submit",
     "hidden_names", "hunt_json", "import_document", "in_words", "judge_file", "judge_text", "check_run", "last_days", "lesson",
     "like_replications", "load_builtin", "most_bytes", "needs_consent", "deletion_warning", "account_deletion_warnings", "sharing_warning", "option_of", "own_submissions",
-    "parsed", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "attempt_of", "with_teachers",
+    "change_lanes", "parsed", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "attempt_of", "with_teachers",
     "proposed_experiment", "proposed_hunt", "run_cell", "run_json", "save_scenario", "segment_payload",
     "set_kept", "set_visibility", "status_key", "store_architecture", "store_recording", "stored_bytes", "summary", "systems", "traffic_of", "parse_value", "verdicts", "version_of_segment", "why",
     "document_parts", "replication_rows", "written_out", "hidden_from", "hides_bug", "known_scenario",

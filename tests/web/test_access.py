@@ -114,6 +114,7 @@ MAKING = [
     ("/api/runs/", {"document": DOCUMENT}), ("/api/scenarios/", {"document": DOCUMENT}),
     ("/api/comparisons/", {"document": DOCUMENT, "lanes": [{"title": "a"}, {"title": "b"}]}),
     ("/api/runs/{run}/branch/", {"at_ns": 0, "action": {"kind": "crash", "target": "server-0"}}),
+    ("/api/comparisons/{comparison}/lanes/", {"lanes": [{"lane": 0}, {"lane": 1}]}),
     ("/api/comparisons/{comparison}/branch/", {"at_ns": 0, "action": {"kind": "crash", "target": "server-0"}}),
 ]
 

@@ -1,7 +1,8 @@
 """Makes Runs, Branches and Comparisons: checks, budgets, rows, and the task that computes them."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import partial
+from typing import NotRequired, TypedDict
 
 from django.db import transaction
 from django.utils import timezone
@@ -106,6 +107,34 @@ def branch_comparison(comparison: Comparison, at_ns: int, action: dict, who: Who
                       branch_at_ns=at_ns, visibility=_inherited(comparison, who), **who.marks())
     _begin_all([_branch(lane, at_ns, action, who, comparison=made) for lane in lanes], who, made)
     return made
+
+
+class LaneChange(TypedDict):
+    """A new lane: the number of the `lane` that it copies, the options that differ from that lane, and optionally a new title."""
+
+    lane: int
+    config: dict[str, object]
+    title: NotRequired[str]
+
+
+def change_lanes(comparison: Comparison, changes: Sequence[LaneChange], who: Who) -> Comparison:
+    """A new private comparison with one lane for each of `changes`. It has the scenario, seed and actions of `comparison`."""
+    needs_create(who)
+    lanes = list(comparison.runs.order_by("lane"))
+    made = Comparison(title=comparison.title, document=comparison.document, scenario=comparison.scenario, **who.marks())
+    _begin_all([_changed_lane(lanes, change, number, made, who) for number, change in enumerate(changes)], who, made)
+    return made
+
+
+def _changed_lane(lanes: Sequence[Run], change: LaneChange, number: int, comparison: Comparison, who: Who) -> Run:
+    """The unsaved run of lane `number`."""
+    if not 0 <= change["lane"] < len(lanes):
+        field = f"lanes.{number}.lane"
+        raise Mistake(field, Phrase(N_("{field} must be a lane number from 0 to {last}."), field=field, last=len(lanes) - 1))
+    source = lanes[change["lane"]]
+    document = with_config(parse(source.document), change["config"], f"lanes.{number}.config")
+    return _new(document, who, source.seed, checked_journal(document, source.journal), scenario=comparison.scenario,
+                comparison=comparison, lane=number, lane_title=change.get("title", source.lane_title))
 
 
 def checked_journal(document: ScenarioDocument, journal: Iterable[dict]) -> list[Action]:

@@ -50,6 +50,7 @@ urlpatterns = [
     path("comparisons/", comparisons.Comparisons.as_view()),
     path("comparisons/<uuid:id>/", comparisons.OneComparison.as_view()),
     path("comparisons/<uuid:id>/branch/", comparisons.Branch.as_view()),
+    path("comparisons/<uuid:id>/lanes/", comparisons.Lanes.as_view()),
     path("comparisons/<uuid:id>/file.html", sharing.ComparisonFile.as_view(), name="api-comparison-file"),
     path("hunts/", hunts.Hunts.as_view()),
     path("hunts/<uuid:id>/", hunts.OneHunt.as_view()),

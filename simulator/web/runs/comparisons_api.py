@@ -1,6 +1,10 @@
 """Comparisons: two to four runs that differ in one thing, on the same arrivals and demands."""
 
+from uuid import UUID
+
 from django.utils.translation import gettext_noop as N_
+from rest_framework import serializers
+from rest_framework.request import Request
 from rest_framework.response import Response
 
 from simulator.runs import access, service
@@ -65,4 +69,30 @@ class Branch(Api):
         wanted = checked(shapes.Branching, request)
         comparison = lookup.comparison(id, self.who)
         made = service.branch_comparison(comparison, wanted["at_ns"], wanted["action"], self.who)
+        return Response(shown.comparison(made, self.who), status=201)
+
+
+class CopiedLane(shapes.Lane):
+    """A copy of an existing lane. `config` holds only the options that differ from that lane."""
+
+    lane = serializers.IntegerField(help_text=N_("The number of the lane to copy, starting at 0."))
+    title = serializers.CharField(max_length=100, required=False)
+
+
+class NewLanes(serializers.Serializer):
+    """Two to four lanes based on those of a comparison."""
+
+    lanes = CopiedLane(many=True, min_length=2, max_length=4)
+
+
+class Lanes(Api):
+    """Adds, changes or removes lanes."""
+
+    @operation(
+        N_("Start a new comparison with the same scenario, seed and actions. Each lane copies an existing lane and may override its "
+           "options."),
+        shapes.ComparisonShape, 400, 413, 415, status=201, body=NewLanes)
+    def post(self, request: Request, id: UUID) -> Response:
+        wanted = checked(NewLanes, request)
+        made = service.change_lanes(lookup.comparison(id, self.who), wanted["lanes"], self.who)
         return Response(shown.comparison(made, self.who), status=201)
