@@ -4,6 +4,7 @@ import base64
 import re
 from bisect import bisect_right
 from itertools import pairwise
+from operator import itemgetter
 
 import pytest
 from playwright.sync_api import expect
@@ -133,6 +134,28 @@ def test_requests_in_the_proxy_queue_are_at_the_balancer_and_not_on_wires(probe)
         drawn = call("draw", t_ns, 1076, 470, 0)
         assert drawn["forwarded"] <= travelling < 6
         assert waiting - 6 <= drawn["red"] <= waiting and f"{drawn['red']} waiting at the balancer" in " ".join(drawn["texts"])
+
+
+@pytest.mark.parametrize("server_delay", [{"law": "none"}, {"law": "constant", "delay_ms": 2}], ids=itemgetter("law"))
+def test_requests_that_wait_for_a_saturated_proxy_are_shown_and_count_as_queued(probe, server_delay):
+    """One core at 10 ms per request serves 100 of the 150 requests/s."""
+    balancers = {"kind": {"name": "layer_7", "request_ms": 10, "cores": 1}}
+    call, payloads = probe(document(10, 150, 5, [{"count": 6}], balancers=balancers, server_delay=server_delay))
+    segment = unpack(payloads[-2])
+    balancer, = segment["keyframe"]["balancers"]
+    texts = call("draw", segment["from_ns"], 1076, 470)["texts"]
+    waiting = int(re.search(r"≈ (\d+) queued at the balancer", " ".join(texts))[1])
+    assert waiting == pytest.approx(balancer["inside"], abs=3) and waiting > 300
+    assert "No backlog" not in texts
+    assert texts[2] == "queued" and waiting <= int(texts[3].removeprefix("≈ ")) <= waiting + 3
+
+
+def test_queued_figure_includes_the_proxy_queue(probe):
+    call, payloads = probe(PROXY_QUEUE)
+    samples = unpack(payloads[-2])["tables"]["samples"]
+    assert samples["pending"][-1] > 100
+    texts = call("draw", int(samples["t_ns"][-1]), 1076, 470)["texts"]
+    assert texts[2:4] == ["queued", str(samples["pending"][-1] + samples["queued"][-1])]
 
 
 @pytest.mark.parametrize(("scenario", "seconds"), [

@@ -6,7 +6,7 @@ import { t } from "../lib/text.js";
 import { choiceText, fitsPattern, isText, possible } from "./actions.js";
 
 /** Shown while desk.menu holds {target, x, y, kind}; with `kind` it begins with what that Action takes. A workbench adds a `title` and
- *  `commands`, [{title, about, shortcut, run}], which come first; its `target` may be null. */
+ *  `commands`, [{title, about, hint, reason, shortcut, run}], which come first; its `target` may be null. */
 export function Menu({ desk, acting }) {
   const open = desk.menu.value;
   return open ? html`<${OpenMenu} key=${`${JSON.stringify(open.target)}/${open.kind}`} desk=${desk} acting=${acting} ...${open} />` : null;
@@ -42,11 +42,11 @@ function About({ offer, before }) {
   return offer.about && offer.about !== before?.about ? html`<p class="menu-about" role="presentation">${offer.about}</p>` : null;
 }
 
-function Entry({ spec, title = spec.title, params, reason, choose }) {
+function Entry({ spec, title = spec.title, params, reason, hint = reason, choose }) {
   return html`<button type="button" class="menu-entry" role="menuitem" aria-disabled=${reason ? "true" : "false"} onClick=${() => reason || choose()}>
     <span>${title}${spec.params.length && !params ? "…" : ""}</span>
     ${spec.shortcut && html`<kbd>${keyLabel(spec.shortcut)}</kbd>`}
-    ${reason && html`<small>${reason}</small>`}
+    ${hint && html`<small>${reason || hint}</small>`}
   </button>`;
 }
 

@@ -15,6 +15,8 @@
 //   findings(context)             of actors: its findings, from {frame, run, store, system, progress, service, late, faults}; the last three are findings too
 //   workload                      of actors: which operations count, and their name; see status_line_actors.js. `of(run, segment)`: what differs in a run
 //   figures(lanes, t_ns)          a sentence with the numbers in which lanes differ
+//   contrast(lanes, states, t_ns) optional: {words, impact, more} in place of the usual status of several lanes, or null
+//   Tool, LaneTitle               optional: a button in the head, {desk}; the heading of a lane, {desk, index}
 //   Told                          the picture in words: {desk, title, store, frame, status}
 //   Beside                        what stands beside the pictures of all lanes: {desk}; or not there
 //   Legend                        optional: the marks of the picture, for a page that shows lanes without Beside

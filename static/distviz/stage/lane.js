@@ -20,11 +20,12 @@ export function Lane({ desk, acting, index, pictures }) {
   const stroke = useMemo(() => signal(null), []);
   usePicture(wrap, pictures, index, drawn, desk);
   const hands = useHands({ desk, acting, index, pictures, wrap, setTip, stroke });
+  const { LaneTitle } = desk.kernel;
   const many = desk.lanes.value.length > 1;
   return html`<article class="lane" aria-label=${lane.title}>
     ${many && html`<header class="lane-head">
       <span class=${`lane-swatch lane-${index + 1}`} aria-hidden="true"></span>
-      <h2>${lane.title}</h2><${LaneState} run=${lane.run} />
+      <h2>${LaneTitle ? html`<${LaneTitle} desk=${desk} index=${index} />` : lane.title}</h2><${LaneState} run=${lane.run} />
     </header>`}
     ${lane.run.error && (lane.run.state !== "failed" || lane.run.segments > 0) && html`<p class="note warning lane-error" role="status">${lane.run.error}</p>`}
     <${Headline} desk=${desk} index=${index} />

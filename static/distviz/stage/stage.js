@@ -191,6 +191,7 @@ function Tools({ desk, acting, inspecting }) {
   return html`<div class="stage-tools" inert=${desk.blank} role="group" aria-label=${t("Tools")}>
     ${other && html`<button type="button" class="button small stage-compare" title=${t("Compare side by side with: {choice}", { choice: other.title })} onClick=${() => compareWith(desk, other)}>${t("Compare")}</button>`}
     ${!other && lone && desk.scenario?.compare_url && html`<a class="button small stage-compare" href=${desk.scenario.compare_url}>${t("Compare")}</a>`}
+    ${desk.kernel.Tool && html`<${desk.kernel.Tool} desk=${desk} />`}
     ${hunt && html`<a class="button quiet icon" href=${hunt} aria-label=${t("Hunt: search other seeds for violations")} title=${t("Hunt: search other seeds for violations")}>${icon("target")}</a>`}
     ${experiment && html`<a class="button quiet icon" href=${experiment} aria-label=${t("Experiment: compare configurations over many seeds")} title=${t("Experiment: compare configurations over many seeds")}>${icon("grid")}</a>`}
     ${cutAllowed(desk) && tool("scissors", t("Draw a network partition"), "P", () => partition(desk, acting, []), desk.cutting.value ? "true" : "false")}

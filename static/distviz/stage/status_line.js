@@ -63,6 +63,8 @@ export function comparisonStatus(lanes, t_ns, desk) {
   const states = lanes.map((lane) => desk.kernel.standing(lane, t_ns, desk));
   if (states.includes(null)) return null;
   const worst = states.reduce((found, state) => (state.level > found.level ? state : found));
+  const own = desk.kernel.contrast?.(lanes, states, t_ns);
+  if (own) return { tone: worst.tone, ...own };
   const figures = desk.kernel.figures(lanes, t_ns);
   if (worst.level === HEALTHY) return { tone: worst.tone, words: sentences(t("All runs are healthy."), figures) };
   const where = (fits) => lanes.filter((_, index) => fits(states[index]));

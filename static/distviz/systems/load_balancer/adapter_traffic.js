@@ -6,10 +6,11 @@ import { condition } from "./marks/server.js";
 import { frontTip, frontsOf } from "./pictures/front_tier.js";
 import { Picture } from "./pictures/fan.js";
 import { LatencyPanel, Legend } from "./latency_panel.js";
+import { AddLane, LaneTitle } from "./lane_controls.js";
 import { addedBeats } from "./story.js";
 import { balancersAt } from "../../trace/balancers.js";
 import { density, events, faultBands } from "../../trace/events.js";
-import { frame } from "../../trace/frame.js";
+import { frameAt } from "./trace/flow.js";
 import { serversAt } from "../../trace/servers.js";
 import { Series } from "../../trace/series.js";
 import { deedWords, nodesOf, roleOf, stateWord } from "../../stage/actions.js";
@@ -19,7 +20,7 @@ import { METRICS } from "./results/metrics_traffic.js";
 import { keyOf } from "../../stage/key_measure.js";
 import { Told } from "./screen_reader_text_traffic.js";
 import { LazyModule } from "../../controls/lazy.js";
-import { figures, statusLine } from "./status.js";
+import { contrast, figures, statusLine } from "./status.js";
 import { nextOf } from "./next_event.js";
 import { verdict } from "./results/conclusion_traffic.js";
 
@@ -29,12 +30,14 @@ const outcome = new LazyModule(() => import("./results/outcome_traffic.js"));
 export const traffic = {
   Picture,
   headline: () => [],
-  frame,
+  frame: frameAt,
   serversAt,
   balancersAt,
   Body,
   Beside: LatencyPanel,
   Legend,
+  Tool: AddLane,
+  LaneTitle,
   addedBeats,
   Told,
   newSeries: (store) => new Series(store),
@@ -83,6 +86,7 @@ export const traffic = {
   verdict,
   standing: statusLine,
   figures,
+  contrast,
   note: () => t("★ marks the best value in each row; percentages are relative to the first configuration. All configurations use the same seed, arrivals, service times and actions. Each is run only once, so small differences may be noise."),
   signs: () => [
     ["out", t("a request in flight, outcome not yet known")],

@@ -1,15 +1,23 @@
 // The status line of a load balancer: failing or hanging requests, growing queues, and the servers that cause them.
 
 import { number, three } from "../../lib/format.js";
-import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, named, statusOf } from "../../lib/status.js";
+import { DEGRADED, FAILED, HEALTHY, OUTAGE, byLane, cause, finding, named, quoted, sentences, statusOf } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
-import { frame } from "../../trace/frame.js";
 import { lastSample } from "../../trace/gauges.js";
 import { latched, progressAt, switched, windowOf } from "../../trace/progress.js";
 import { isServed } from "../../results/service.js";
 import { REQUESTS, fewFailures, serviceFindings } from "../../stage/status_line.js";
+import { strategyTitle } from "./marks/strategy.js";
+import { approximate } from "./marks/text.js";
+import { backlogOf } from "./pictures/backlog.js";
+import { p99Text } from "./pictures/figures.js";
+import { sameRequests } from "./story.js";
+import { frameAt } from "./trace/flow.js";
+import { responsesUpTo } from "./trace/responses.js";
 
 const LONG = 10; // queued requests per slot at one server; half as many per slot overall
+const CLEAR_RATIO = 1.2; // between two latencies, from which one is called lower
+const CLEAR_SHARE = 0.01; // of all requests: the difference in failures from which they matter more than latency
 
 const rows = ({ tables: { samples } }) => Array.from(samples.t_ns, (t_ns, row) => [t_ns, samples.ok[row], samples.failed[row], samples.in_system?.[row] ?? 0, 1e6 * samples.mean_ms?.[row]]);
 
@@ -17,7 +25,7 @@ const rows = ({ tables: { samples } }) => Array.from(samples.t_ns, (t_ns, row) =
 export function statusLine(lane, t_ns, { duration_ns }) {
   const { run, store } = lane;
   const { summary } = run;
-  const now = frame(store, t_ns);
+  const now = frameAt(store, t_ns);
   if (!now) return null;
   const progress = progressAt(lane, { rows }, t_ns);
   const byAction = ({ id }) => [...run.actions ?? [], ...run.journal ?? []].some(({ kind, target, at_ns }) => kind === "pause" && target === id && at_ns <= t_ns);
@@ -28,7 +36,7 @@ export function statusLine(lane, t_ns, { duration_ns }) {
     finding(HEALTHY, t("{rate} requests/s, {count} queued", { rate: three(now.rate_per_s), count: number(now.queued) }), { ifHealthy: symptoms.length > 0 }),
     fewFailures(progress, REQUESTS),
   ]);
-  if (t_ns < duration_ns || !summary || status.level > (isServed(summary) ? HEALTHY : FAILED)) return status;
+  if (t_ns < duration_ns || !summary || status.level > (isServed(summary) ? HEALTHY : FAILED)) return { ...status, symptoms, now };
   const words = summary.stable ? summary.service ?? summary.stability : summary.stability;
   return { ...statusOf([finding(isServed(summary) ? HEALTHY : FAILED, words)]), words };
 }
@@ -57,7 +65,7 @@ function faultsOf({ servers, balancers }, counts) {
 }
 
 /** A long queue at one server or overall. It counts as an overload from when it grows until it drains. */
-function backlog(store, { t_ns, servers, queue, queued }) {
+function backlog(store, { t_ns, servers, queue, queued, held, pending }) {
   const slots = Math.max(1, servers.reduce((sum, server) => sum + (server.state === "up" ? server.slots : 0), 0));
   const depth = (queues, all) => Math.max(all / slots / (LONG / 2), ...servers.map((server, index) => (queues[index] ?? 0) / server.slots / LONG));
   const past = (at_ns) => {
@@ -65,7 +73,9 @@ function backlog(store, { t_ns, servers, queue, queued }) {
     if (!found) return { depth: 0, queued: 0 };
     const { row, samples, servers: columns } = found;
     const width = columns.queue.length / samples.t_ns.length;
-    const all = samples.queued[row] + (samples.pending?.[row] ?? 0);
+    const { balancers = [] } = store.segment(store.shownAt(at_ns))?.keyframe ?? {};
+    const forCores = balancers.reduce((sum, { cores, inside, busy_cores: busy }) => sum + (cores ? inside - busy : 0), 0);
+    const all = samples.queued[row] + (samples.pending?.[row] ?? 0) + forCores;
     return { depth: depth(columns.queue.subarray(row * width, (row + 1) * width), all), queued: all };
   };
   const window_ns = windowOf(store);
@@ -80,17 +90,86 @@ function backlog(store, { t_ns, servers, queue, queued }) {
   const place = queue.reduce((most, count, index) => (count > queue[most] ? index : most), 0);
   const longest = Math.round(queue[place]);
   const values = { server: servers[place].id, count: number(queued), there: number(longest), others: number(Math.max(0, queued - longest)) };
+  const overload = (fact) => finding(FAILED, fact, { label: t("Overload"), isOverload: true });
+  if (growing && !pending?.count && held.count > queued / 2) return overload(t("the balancer cannot keep up, with about {count} requests queued", values));
   if (servers.length > 1 && longest > Math.max(1, queued / 2)) {
-    return growing ? finding(FAILED, t("{server} cannot keep up: {there} requests are queued there and {others} at other servers", values), { label: t("Overload") })
+    return growing ? overload(t("{server} cannot keep up: {there} requests are queued there and {others} at other servers", values))
       : finding(DEGRADED, t("{there} requests are queued at {server} and {others} at other servers", values));
   }
-  return growing ? finding(FAILED, t("the servers cannot keep up, with {count} requests queued", values), { label: t("Overload") })
+  return growing ? overload(t("the servers cannot keep up, with {count} requests queued", values))
     : finding(DEGRADED, tn("{count} request is queued", "{count} requests are queued", queued, values));
 }
 
 /** See stage/adapters.js: the failed requests if the lanes differ in them, else the queued ones. */
 export function figures(lanes, t_ns) {
-  const frames = lanes.map(({ store }) => frame(store, t_ns));
+  const frames = lanes.map(({ store }) => frameAt(store, t_ns));
   const differ = frames.some(({ totals }) => totals.failed !== frames[0].totals.failed);
   return byLane(differ ? t("Failed requests so far") : t("Queued requests"), lanes, (_, index) => number(differ ? frames[index].totals.failed : frames[index].queued));
+}
+
+/** See stage/adapters.js. One sentence on the two lanes that differ most, in overload, else failures, else latency. It uses the figures
+ *  that the lanes show. null during an outage, at the end of the run, and until every lane has a p99. */
+export function contrast(lanes, states, t_ns) {
+  const all = lanes.map((lane, index) => ({ ...states[index], lane, responses: responsesUpTo(lane.store, t_ns) }));
+  if (all.some(({ now, level, responses }) => !now || level >= OUTAGE || !responses?.count)) return null;
+  const sides = all.map((side) => ({
+    ...side, name: lanes.every(({ title, run }) => title === strategyTitle(run)) ? side.lane.title : quoted([side.lane]),
+    overloaded: side.symptoms.some(({ isOverload }) => isOverload),
+  })).sort((a, b) => a.responses.p99 - b.responses.p99);
+  const { impact, evidence, subject } = overloadContrast(sides) ?? failureContrast(sides) ?? latencyContrast(sides);
+  const facts = sameRequests(lanes) ? t("{facts} on the same requests", { facts: evidence }) : evidence;
+  const lead = t("{impact}:", { impact });
+  return { impact: lead, words: sentences(lead, t("{sentence}.", { sentence: facts })), more: remark(sides, subject) };
+}
+
+/** The `sides` of this and the next two functions are in order of p99. */
+function overloadContrast(sides) {
+  const worst = sides.findLast(({ overloaded }) => overloaded);
+  if (!worst) return null;
+  const copes = sides.find(({ symptoms, now }) => !symptoms.length && backlogOf(now).kind === "none");
+  const best = copes ?? sides.filter(({ overloaded }) => !overloaded).sort((a, b) => a.now.queued - b.now.queued)[0];
+  if (!best) return { impact: t("No lane can keep up"), evidence: latencyRange(sides), subject: worst };
+  const names = { worst: worst.name, best: best.name };
+  const slower = worst.responses.p99 >= CLEAR_RATIO * best.responses.p99; // not if the queued requests have had no response yet
+  if (!slower && worst.now.queued < 2 * best.now.queued) return null;
+  const queued = ({ now }) => approximate(number(now.queued), now.steady);
+  const [high, low] = [worst, best].map(slower ? ({ responses }) => p99Text(responses) : queued);
+  const values = { high, low: copes ? low : t("{value} in {lanes}", { value: low, lanes: best.name }) };
+  return {
+    impact: copes ? t("{worst} cannot keep up, {best} can", names) : t("{worst} cannot keep up", names), subject: worst,
+    evidence: slower ? t("p99 latency is {high} against {low}", values) : t("{high} requests are queued against {low}", values),
+  };
+}
+
+function failureContrast(sides) {
+  const byFailures = sides.toSorted((a, b) => a.now.totals.failed - b.now.totals.failed);
+  const [best, worst] = [byFailures[0], byFailures.at(-1)];
+  if (worst.now.totals.failed - best.now.totals.failed < Math.max(3, CLEAR_SHARE * worst.now.totals.sent)) return null;
+  const [high, low] = [worst, best].map(({ now }) => approximate(number(now.totals.failed), now.exact));
+  return { impact: t("{worst} has more failures than {best}", { worst: worst.name, best: best.name }), evidence: t("{high} against {low}", { high, low }) };
+}
+
+function latencyContrast(sides) {
+  const [best, worst] = [sides[0], sides.at(-1)];
+  if (worst.responses.p99 < CLEAR_RATIO * best.responses.p99) return { impact: t("Similar tail latency"), evidence: latencyRange(sides) };
+  return {
+    impact: t("{worst} has a longer tail than {best}", { worst: worst.name, best: best.name }),
+    evidence: t("p99 latency is {high} against {low}", { high: p99Text(worst.responses), low: p99Text(best.responses) }),
+  };
+}
+
+function latencyRange(sides) {
+  const [low, high] = [sides[0], sides.at(-1)].map(({ responses }) => p99Text(responses));
+  return low === high ? t("p99 latency is {time}", { time: low }) : t("p99 latency is {low} to {high}", { low, high });
+}
+
+/** The worst problem that the sentence about the overloaded lane `subject` leaves out, or "". Without a subject, a fault counts too. */
+function remark(sides, subject) {
+  if (sides.every(({ overloaded }) => overloaded)) return "";
+  const troubled = sides.filter((side) => side !== subject && (subject ? side.symptoms.length : side.level > HEALTHY));
+  const [worst] = troubled.sort((a, b) => b.level - a.level || b.symptoms.length - a.symptoms.length || b.now.totals.failed - a.now.totals.failed);
+  if (!worst) return "";
+  if (worst.overloaded) return t("{label} in {lanes}.", { label: t("Overload"), lanes: quoted(troubled.filter(({ overloaded }) => overloaded).map(({ lane }) => lane)) });
+  const values = { label: worst.label, facts: worst.clauses[0], lanes: quoted(troubled.filter(({ clauses }) => clauses[0] === worst.clauses[0]).map(({ lane }) => lane)) };
+  return sides.every(({ clauses }) => clauses[0] === values.facts) ? t("{label}: {facts}.", values) : t("{label} in {lanes}: {facts}.", values);
 }

@@ -28,9 +28,14 @@ export function addedBeats(desk, written) {
   ].filter(Boolean);
 }
 
-function opening(lanes) {
+/** Whether all lanes receive identical requests. Closed-loop clients do not send them: they wait for each response. */
+export function sameRequests(lanes) {
   const workloads = new Set(lanes.map(({ run }) => JSON.stringify(WORKLOAD.map((name) => run.config[name]))));
-  if (workloads.size > 1 || lanes[0].run.config.arrivals?.clients) {
+  return workloads.size === 1 && !lanes[0].run.config.arrivals?.clients;
+}
+
+function opening(lanes) {
+  if (!sameRequests(lanes)) {
     return { at_ns: 0, title: t("Same seed"), text: t("The lanes share one seed and the same actions, but they do not receive identical requests.") };
   }
   return { at_ns: 0, title: t("Same requests"), text: t("Every lane receives the same requests at the same times, so any difference comes from its configuration.") };

@@ -5,11 +5,10 @@ import { number } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
 import { prepare, stroke } from "../../../marks/dots.js";
 import { WAY, clear, flight, flightBuffer } from "../../../trace/flight.js";
-import { frame } from "../../../trace/frame.js";
 import { along, boxAt, fan, frontAt, nodeAt, wireIn, wireOut, wireToHub } from "../layouts/fan.js";
 import { drawServer } from "../marks/server.js";
 import { write } from "../marks/text.js";
-import { flowAt, heldAt, longestHop } from "../trace/flow.js";
+import { flowAt, frameAt, longestHop } from "../trace/flow.js";
 import { responsesUpTo } from "../trace/responses.js";
 import { backlogOf, drawBacklog } from "./backlog.js";
 import { drawFigures } from "./figures.js";
@@ -45,7 +44,7 @@ export class Picture {
     if (!this.width || !this.theme) return null;
     const key = `${selection}/${hovered}/${state_ns}/${stores.map(({ revision }) => revision.peek())}`;
     if (this.drawn?.key !== key || this.drawn.store !== store) {
-      const shown = frame(store, state_ns);
+      const shown = frameAt(store, state_ns);
       if (!shown) return null;
       this.drawn = { key, store, shown };
       this.#drawState(shown, view);
@@ -61,11 +60,11 @@ export class Picture {
     const layout = this.layout = fan(shown.servers.length, width, height, shown.balancers.length);
     const marked = (id) => ({ selected: selection === id, hovered: hovered === id });
     const backlog = backlogOf(shown);
-    const others = backlog.kind === "none" ? [] : stores.filter((other) => other !== store).map((other) => frame(other, shown.t_ns));
+    const others = backlog.kind === "none" ? [] : stores.filter((other) => other !== store).map((other) => frameAt(other, shown.t_ns));
     const alike = others.filter((other) => other && backlogOf(other).kind === backlog.kind);
     const scene = {
       longestElsewhere: Math.max(0, ...alike.map(({ queue }) => Math.max(...queue))),
-      shown, store, run, marked, backlog, flow: flowAt(store, shown), held: heldAt(store, shown), responses: responsesUpTo(store, shown.t_ns),
+      shown, store, run, marked, backlog, flow: flowAt(store, shown), held: shown.held, responses: responsesUpTo(store, shown.t_ns),
     };
     for (const context of [wires, nodes]) context.clearRect(0, 0, width, height);
     drawWires(wires, layout, scene, theme);

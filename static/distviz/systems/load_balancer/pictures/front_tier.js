@@ -61,7 +61,7 @@ function drawUnder(context, { under, balancer, stacked, scale }, scene, theme) {
   const { shown, held, run, store } = scene;
   const size = stacked ? 11 : 11.5 * scale;
   const bad = { size, weight: 650, colour: theme.failed };
-  const queued = held.count >= (shown.pending?.count ? 1 : LONG);
+  const queued = held.count > 0;
   const colour = held.count >= LONG ? theme.failed : theme.unknown;
   const hits = shown.number > 0 ? hitsAround(store, shown.from_ns - 1, 0)?.share : null;
   const down = shown.balancers.filter(({ state }) => state === "down").length;

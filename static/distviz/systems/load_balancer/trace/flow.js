@@ -1,6 +1,8 @@
 // Recent rates at a given time: what each server receives, why requests fail, and how long a queue takes to drain. Only the past is used.
 
 import { NO_SERVER, OUTCOMES, upTo } from "../../../trace/flight.js";
+import { frame } from "../../../trace/frame.js";
+import { LONG } from "../marks/heap.js";
 
 const RATE_WINDOWS = 3;
 const DRAIN_WINDOWS = 30;
@@ -53,9 +55,17 @@ export function longestHop({ config }) {
   return 1e6 * (longest_ms + (config?.zones?.cross_ms ?? 0));
 }
 
-/** {count, exact}: the requests waiting at the balancers, in a proxy queue or else for a core or a connection. */
-export function heldAt(store, { t_ns, number, pending }) {
-  if (pending?.count) return pending;
+/** The `frame` at `t_ns` with `held`, {count, exact}: the requests waiting at the balancers. `queued` includes them. */
+export function frameAt(store, t_ns) {
+  const now = frame(store, t_ns);
+  if (!now || now.pending?.count) return now && { ...now, held: now.pending };
+  const count = delayedAt(store, now);
+  if (count < LONG) return { ...now, held: { count: 0, exact: true } }; // so few may just be in service on the balancer's cores
+  return { ...now, held: { count, exact: false }, queued: now.queued + count, steady: false };
+}
+
+/** An estimate of the requests that wait for a balancer's core or for a connection, which the samples do not record. */
+function delayedAt(store, { t_ns, number }) {
   const { meta, tables: { requests, attempts } } = store.segment(number);
   const hop_ns = longestHop(store) + 1e6;
   let count = 0;
@@ -66,7 +76,7 @@ export function heldAt(store, { t_ns, number, pending }) {
       if (offset > arrived[row] + hop_ns && !over && OUTCOMES[outcome[row]] !== "lost") count += 1;
     }
   }
-  return { count: count * (meta?.requests?.stride ?? 1), exact: false };
+  return count * (meta?.requests?.stride ?? 1);
 }
 
 function countIn(parts, timesOf, from_ns, until_ns) {
