@@ -20,6 +20,14 @@ ANOMALIES = """async ([count, t_ns]) => {
   return found.map(({ name, transactions, at_ns }) => [name, transactions.map(({ id }) => id), at_ns]);
 }"""
 
+FINDINGS = """async (t_ns) => {
+  const { findings } = await import("/static/distviz/systems/replicated_store/status.js");
+  const { clusterFrame } = await import("/static/distviz/trace/cluster.js");
+  const store = await (await import("/tests/front/actor_probe.js")).load(...window.loaded);
+  return findings({ frame: clusterFrame(store, t_ns), run: window.loaded[1], store, service: [], faults: [] })
+    .filter(Boolean).map(({ fact }) => fact);
+}"""
+
 
 class KeptProbe(Probe):
     """A probe that keeps the loaded run in `window.loaded`."""
@@ -88,6 +96,11 @@ def test_write_skew_is_marked_only_once_both_have_committed(page, site):
         assert all(re.search("write skew.*no doctor on call", seen["cards"][node]) for node in ("replica-0", "replica-1")), size
         assert (seen["covered"], seen["colliding"]) == ([], []), size
     assert "write skew with client-1 saw x = on, y = on wrote y = off" in probe.look(DESK, 0.181)["cards"]["client-0"]
+
+
+def test_status_line_names_the_marked_anomaly(page, site):
+    KeptProbe(page, site, variant("store-write-skew", 0.4))
+    assert [page.evaluate(FINDINGS, t_ns) for t_ns in (175e6, 181e6)] == [[], ["write skew between client-0 and client-1"]]
 
 
 def test_lock_holders_and_waiters_are_named(page, site):

@@ -11,7 +11,8 @@ const NAMED_AT_MOST = 4;
 
 /** Where the replicas disagree; see stage/adapters.js. */
 export function headline({ nodes, gauges: { divergent } }) {
-  if (!nodes.some(({ fields }) => fields.store)) return [];
+  const sharded = nodes.some(({ role }) => role === "oracle"); // with transactions, each key has one replica
+  if (sharded || !nodes.some(({ fields }) => fields.store)) return [];
   const keys = divergent > NAMED_AT_MOST ? [] : divergentKeys(nodes, divergent);
   const hints = nodes.reduce((sum, { fields }) => sum + Object.keys(fields.hints ?? {}).length, 0);
   return [

@@ -4,13 +4,15 @@ import { number } from "../../lib/format.js";
 import { DEGRADED, FAILED, finding, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { TRANSACTIONS } from "../consensus/transactions.js";
+import { anomalyFinding } from "./transaction_cards.js";
 
 /** Replicas differ briefly after every write, so divergence is reported only during a network partition. */
-export function findings({ frame: { t_ns, nodes, cut, gauges }, run, service, faults }) {
+export function findings({ frame: { t_ns, nodes, cut, gauges }, run, store, service, faults }) {
   const primaries = actingPrimaries(nodes, t_ns, run.config);
   const keys = gauges.divergent;
   return [
     primaries.length > 1 && finding(FAILED, t("{nodes} are each acting as primary", { nodes: named(primaries) }), { label: t("Split brain") }),
+    run.config.replication?.name === "transactions" && anomalyFinding({ nodes, t_ns }, store),
     ...service,
     cut.length > 0 && keys > 0 && finding(DEGRADED, tn("replicas disagree on {count} key", "replicas disagree on {count} keys", keys, { count: number(keys) })),
     ...faults,

@@ -1,6 +1,7 @@
 // The cards of a transactional store: each client's reads and writes, each shard's values and locks, and recent anomalies.
 
 import { number } from "../../lib/format.js";
+import { DEGRADED, finding } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { isGone } from "../../marks/node.js";
 import { roughly } from "../consensus/clients.js";
@@ -20,15 +21,28 @@ export function transactionTiers(config) {
   return [{ roles: ["client"], width: 12, lines: 5.2, minor: true }, { roles: ["replica"], width: 15, lines, peers: true }];
 }
 
-/** A function from a client or a replica to its card (see consensus/card.js) in the frame `shown`. */
-export function transactionCards({ nodes, t_ns }, store, valueWords) {
+/** {recent: each client's last transactions, anomalies: those among them that are still marked, newest first}. */
+function recentActivity({ nodes, t_ns }, store) {
   const [operations, transactions] = [operationsOf(store), transactionsOf(store)];
   const recent = new Map(nodes.filter(({ role }) => role === "client").map(({ id }) => [id, operations.latest(id, t_ns, MARKED_FOR.operations)]));
-  const begun = [...recent.values()].flat();
-  const anomalies = [...new Set(begun.flatMap(({ id }) => transactions.anomalies(id, t_ns)))]
-    .filter(({ at_ns }) => t_ns - at_ns <= Math.max(MARKED_FOR.least_ns, MARKED_FOR.share * store.duration_ns)).sort((a, b) => b.at_ns - a.at_ns);
-  const scene = { store, t_ns, nodes, transactions, anomalies, words: wording(store.config.replication.workload, valueWords) };
-  const values = currentValues(scene, begun);
+  const from_ns = t_ns - Math.max(MARKED_FOR.least_ns, MARKED_FOR.share * store.duration_ns);
+  const anomalies = new Set([...recent.values()].flat().flatMap(({ id }) => transactions.anomalies(id, t_ns)));
+  return { recent, anomalies: [...anomalies].filter(({ at_ns }) => at_ns >= from_ns).sort((a, b) => b.at_ns - a.at_ns) };
+}
+
+/** The status line's finding for the newest anomaly that the picture marks, or undefined. */
+export function anomalyFinding(frame, store) {
+  const [anomaly] = recentActivity(frame, store).anomalies;
+  if (!anomaly) return undefined;
+  const [first, second] = anomaly.transactions.map(({ client }) => client).sort();
+  return finding(DEGRADED, t("{anomaly} between {first} and {second}", { anomaly: anomalyName(anomaly), first, second }), { label: t("Isolation anomaly") });
+}
+
+/** A function from a client or a replica to its card (see consensus/card.js) in the frame `shown`. */
+export function transactionCards({ nodes, t_ns }, store, valueWords) {
+  const { recent, anomalies } = recentActivity({ nodes, t_ns }, store);
+  const scene = { store, t_ns, nodes, transactions: transactionsOf(store), anomalies, words: wording(store.config.replication.workload, valueWords) };
+  const values = currentValues(scene, [...recent.values()].flat());
   return (node) => (node.role === "client" ? clientCard(node, recent.get(node.id), scene) : shardCard(node, values, scene));
 }
 
