@@ -97,9 +97,9 @@ def test_the_live_picture_of_each_system_is_drawn_and_fits_a_phone(page, system)
 
 def test_the_glossary_finds_a_term_by_its_synonym_in_either_language(page):
     page.goto("/learn/glossary/")
-    for words in ("join the SHORTEST queue", "最短队列"):
+    for words, term in [("join the SHORTEST queue", "Least connections"), ("最短队列", "Least connections"), ("cap", "CAP theorem")]:
         page.get_by_role("searchbox").fill(words)
-        expect(page.get_by_role("main").get_by_role("heading", level=3)).to_have_text([re.compile("^Least connections")])
+        expect(page.get_by_role("main").get_by_role("heading", level=3)).to_have_text([re.compile(f"^{term}")])
 
 
 def test_the_course_has_no_accessibility_violations(page):
@@ -139,6 +139,9 @@ def test_the_static_site_plays_keeps_progress_and_says_what_needs_a_server(page,
     expect(page.locator(".story-offer")).to_be_visible()
     found = list(barriers(page))
     page.set_viewport_size({"width": 1440, "height": 900})
+    page.get_by_role("link", name="中文").click()
+    expect(page.locator(".story-back")).to_contain_text("领导者选举")
+    page.get_by_role("link", name="English").click()
     page.locator(".story-back").click()
     expect(page.locator("[data-scenario].done")).to_have_count(1)
     expect(page.locator(".predict-result")).to_contain_text("Correct.")

@@ -5,7 +5,7 @@ from datetime import date
 
 from simulator.runs.course import content, live
 from simulator.runs.course.content import Entry, Term
-from simulator.runs.course.service import Outline, OutlineChapter
+from simulator.runs.course.service import Outline, OutlineChapter, is_past_due
 from simulator.web import shown
 from simulator.web.course.links import ServerLinks
 from simulator.web.sharing import display
@@ -31,6 +31,7 @@ class ChapterView:
     challenge: Link
     assigned: bool
     due: date | None
+    past_due: bool
 
 
 def overview(outline: Outline, links: ServerLinks) -> Context:
@@ -78,7 +79,7 @@ def _chapter(number: int, chapter: OutlineChapter, links: ServerLinks) -> Chapte
     language, known = shown.language(), set(content.concept_keys())
     concepts = [_concept(key, links) for key in chapter.concepts if key in known]
     challenge = Link(content.challenge(chapter.challenge, language), links.challenge(chapter.challenge))
-    return ChapterView(number, content.chapter(chapter.key, language), concepts, challenge, chapter.assigned, chapter.due)
+    return ChapterView(number, content.chapter(chapter.key, language), concepts, challenge, chapter.assigned, chapter.due, is_past_due(chapter))
 
 
 def _concept(key: str, links: ServerLinks) -> Link:

@@ -23,7 +23,7 @@ export function markProgress({ answers, scenarios, challenges }) {
 function markChapter(chapter) {
   const total = chapter.querySelectorAll(".chapter-steps [data-concept]").length;
   const done = chapter.querySelectorAll(".chapter-steps [data-concept].done").length;
-  chapter.classList.toggle("complete", done === total);
+  chapter.classList.toggle("complete", done === total && !chapter.querySelector("[data-challenge]:not(.done)"));
   chapter.querySelector("[data-count]").textContent = done ? t("{done} of {total}", { done, total }) : "";
 }
 

@@ -4,12 +4,17 @@ import { t } from "../lib/text.js";
 import { markProgress } from "./marks.js";
 import { openProgress, resetProgress } from "./progress.js";
 
+/** Assigned work comes first. Elsewhere, an unsolved challenge does not hold up the later concepts. */
+const NEXT = [
+  "[data-chapter]:has([data-assigned]) .chapter-steps :is([data-concept], [data-challenge]):not(.done)",
+  ".chapter-steps [data-concept]:not(.done)", ".chapter-steps [data-challenge]:not(.done)",
+];
+
 export function start(root, data) {
   const progress = openProgress(data.progress);
   markProgress(progress);
   const begun = Object.keys(progress.answers).length + progress.scenarios.length > 0;
-  const open = ".chapter-steps [data-concept]:not(.done)";
-  const next = root.querySelector(`[data-chapter]:has([data-assigned]) ${open}`) ?? root.querySelector(open);
+  const next = NEXT.map((selector) => root.querySelector(selector)).find(Boolean);
   const button = root.querySelector("[data-continue]");
   button.href = next?.href ?? root.querySelector(".course-project a").href;
   if (!next) button.textContent = t("Build your own");

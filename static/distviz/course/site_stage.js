@@ -14,6 +14,7 @@ export function starter(stage) {
 function prepared(data) {
   openProgress(null);
   setConceptUrl((key) => `concept-${key}.html`);
+  for (const link of document.querySelectorAll("a[hreflang]")) link.addEventListener("click", () => (link.search = location.search));
   const asked = new URLSearchParams(location.search);
   const concept = Object.hasOwn(data.offers, asked.get("concept")) ? asked.get("concept") : "";
   const at_s = Number(asked.get("t") ?? NaN);

@@ -11,7 +11,7 @@ class Command(BaseCommand):
     """Prints its progress, then the size of the site."""
 
     help = ("Write the course and the built-in scenarios as a static website that plays from any file host. "
-            "This simulates every scenario, which takes a few minutes.")
+            "This simulates every scenario, which takes about ten minutes.")
     requires_system_checks: tuple[str, ...] = ()
 
     def add_arguments(self, parser: ArgumentParser) -> None:
