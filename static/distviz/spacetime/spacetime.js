@@ -33,19 +33,20 @@ export function Spacetime({ desk }) {
         aria-label=${t("Space-time diagram. Arrow keys: move through time. Plus and minus: zoom. Comma and full stop: select the previous or next message. Enter: open the message's menu.")}>
         <canvas aria-hidden="true"></canvas><canvas aria-hidden="true"></canvas><${CursorLine} />
         <${Tip} tip=${tip} desk=${desk} diagram=${diagram} box=${box} />
-        <${Count} diagram=${diagram} seen=${seen} />
+        <${Count} desk=${desk} diagram=${diagram} seen=${seen} />
       </div>
     </div>
     <${Chosen} desk=${desk} diagram=${diagram} seen=${seen} />
   </section>`;
 }
 
-/** Says so where messages are drawn as densities. */
-function Count({ diagram, seen }) {
+/** Says so where messages are drawn as densities, or the trace has only a sample of them. */
+function Count({ desk, diagram, seen }) {
   seen.value; // drawn anew
   const { scene, look } = diagram;
   if (!look || look.model.parts.length === 0) return html`<p class="lane-hint" role="status">${t("Waiting for the run's first data…")}</p>`;
-  if (!scene.dense) return null;
+  const stride = Math.max(1, ...desk.lanes.value.flatMap(({ store }) => store.segments().map(desk.kernel.stride)));
+  if (!scene.dense) return stride > 1 ? html`<p class="spacetime-count">${desk.kernel.thinned(stride)}</p>` : null;
   return html`<p class="spacetime-count">${t("{count} messages in view, shown as density bands: sent messages on one side of each process line, received messages on the other. Zoom in to see individual messages.", { count: number(scene.messages) })}</p>`;
 }
 
