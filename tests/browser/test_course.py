@@ -33,7 +33,8 @@ def open_concept(page, address):
 def expect_time(page, t_ns):
     question = library.page(CONCEPT).question
     share = (t_ns - question.from_ns) / (question.until_ns - question.from_ns)
-    page.wait_for_function("(share) => Math.abs(document.querySelector('.live-track').style.getPropertyValue('--at') - share) < 1e-9", arg=share)
+    at = "document.querySelector('.live-track').style.getPropertyValue('--at')"
+    page.wait_for_function(f"(share) => Math.abs({at} - share) < 1e-9", arg=share)
 
 
 def answer(page, right):

@@ -79,7 +79,8 @@ def _chapter(number: int, chapter: OutlineChapter, links: ServerLinks) -> Chapte
     language, known = shown.language(), set(content.concept_keys())
     concepts = [_concept(key, links) for key in chapter.concepts if key in known]
     challenge = Link(content.challenge(chapter.challenge, language), links.challenge(chapter.challenge))
-    return ChapterView(number, content.chapter(chapter.key, language), concepts, challenge, chapter.assigned, chapter.due, is_past_due(chapter))
+    about = content.chapter(chapter.key, language)
+    return ChapterView(number, about, concepts, challenge, chapter.assigned, chapter.due, is_past_due(chapter))
 
 
 def _concept(key: str, links: ServerLinks) -> Link:
