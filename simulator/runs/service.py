@@ -6,7 +6,7 @@ Mistake (field, sentence, HTTP status) is the user's slip; Forbidden is what the
 from simulator.runs import Forbidden, Mistake
 from simulator.runs.challenges.guarded import branch, challenge_of, compute_anew, draft, explanations, why
 from simulator.runs.challenges.submissions import identical_submissions, delete_assignment, create_assignment, submit, own_submissions, students, with_teachers
-from simulator.runs.challenges.presentation import challenge_json, lesson
+from simulator.runs.challenges.presentation import action_kinds, challenge_json, lesson
 from simulator.runs.challenges.secret import attempt_of, hides_bug
 from simulator.runs.challenges.repository import change_challenge, delete_challenge, export_challenge, save_challenge
 from simulator.runs.challenges.attempts import start_attempt, check_run, option_of, solved
@@ -47,6 +47,7 @@ __all__ = [
     "export_replications", "export_requests", "export_results", "export_series", "export_text", "formats_of_logs", "create_assignment", "submit",
     "hidden_names", "hunt_json", "import_document", "in_words", "judge_file", "judge_text", "check_run", "last_days", "lesson",
     "like_replications", "load_builtin", "most_bytes", "needs_consent", "deletion_warning", "account_deletion_warnings", "sharing_warning", "option_of", "own_submissions",
+    "action_kinds",
     "change_lanes", "parsed", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "attempt_of", "with_teachers",
     "proposed_experiment", "proposed_hunt", "run_cell", "run_json", "save_scenario", "segment_payload",
     "set_kept", "set_visibility", "status_key", "store_architecture", "store_recording", "stored_bytes", "summary", "systems", "traffic_of", "parse_value", "verdicts", "version_of_segment", "why",

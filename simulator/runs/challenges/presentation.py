@@ -11,6 +11,7 @@ from simulator.scenarios.challenges.document import ChallengeDocument
 from simulator.scenarios.challenges.goal_checks import describe_goal
 from simulator.scenarios.challenges.grading import Grade
 from simulator.scenarios.challenges.options import EditableOption, value_at
+from simulator.scenarios.challenges.rules import free_kinds
 from simulator.scenarios.content import in_language
 
 
@@ -28,6 +29,12 @@ def challenge_json(row: Challenge, who: Who) -> ChallengeJson:
         "options": [_option(freedom, document, language) for freedom in document.rules.options],
         "answers": _answers(document), "builtin": row.builtin, "mine": not row.builtin and can_change(who, row),
     }
+
+
+def action_kinds(row: Challenge) -> dict[str, list[str]]:
+    """The kinds of action that a challenge allows, and the kinds that do not count as faults."""
+    document = parsed(row)
+    return {"allowed_kinds": list(document.rules.actions), "free_kinds": sorted(free_kinds(document.facts))}
 
 
 def lesson(row: Challenge) -> str:

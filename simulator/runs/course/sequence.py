@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import Literal
 
 from simulator.runs.course.outlines import Outline, OutlineChapter
@@ -22,12 +23,26 @@ def scenarios_of(concept: str) -> tuple[str, ...]:
     return library.page(concept).scenarios if concept in library.chapter_keys() else ()
 
 
+def opens(concept: str, scenario: str) -> bool:
+    """Whether a concept's page opens a scenario: from its list, or from its question."""
+    listed = scenarios_of(concept)
+    return bool(listed) and scenario in (*listed, library.page(concept).question.scenario)
+
+
+def after_challenge(challenge: str, course: Outline) -> Step | None:
+    """The first concept of the chapter after the one that ends in `challenge`. None after the last chapter, or if none ends in it."""
+    for chapter, following in pairwise(course.chapters):
+        if chapter.challenge == challenge:
+            return Step("concept", following.concepts[0])
+    return None
+
+
 def next_step(scenario: str, course: Outline, same_system: Sequence[str], concept: str = "") -> Step:
     """The step after a built-in scenario: on the page of `concept`, else in the course, else in its system.
 
     `same_system` has the built-in scenarios of its system in order, including itself. The last of them leads to the first.
     """
-    if scenario in scenarios_of(concept):
+    if opens(concept, scenario):
         return _in_concept(scenario, concept, course)
     steps, current = _course_steps(course), Step("scenario", scenario)
     if current in steps:
@@ -48,6 +63,8 @@ def _course_steps(course: Outline) -> list[Step]:
 
 def _in_concept(scenario: str, concept: str, course: Outline) -> Step:
     listed = list(dict.fromkeys(scenarios_of(concept)))
+    if scenario not in listed:  # the question's scenario
+        return Step("scenario", listed[0], concept)
     if scenario != listed[-1]:
         return Step("scenario", listed[listed.index(scenario) + 1], concept)
     chapter = next((chapter for chapter in course.chapters if concept in chapter.concepts), None)

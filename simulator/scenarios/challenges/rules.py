@@ -37,8 +37,13 @@ class Rules(Part):
 
 def faults(system: System, journal: tuple[Action, ...]) -> int:
     """The number of faults among these actions."""
-    requests = {spec.kind for spec in system.actions if spec.role == "client"}
-    return sum(action.kind not in REPAIRS and action.kind not in requests for action in journal)
+    free = free_kinds(system)
+    return sum(action.kind not in free for action in journal)
+
+
+def free_kinds(system: System) -> set[str]:
+    """The action kinds that do not count as faults: repairs and client requests."""
+    return {*REPAIRS, *(spec.kind for spec in system.actions if spec.role == "client")}
 
 
 def check_rules(rules: Rules, scenario: ScenarioDocument, evidence: Evidence) -> list[Finding]:

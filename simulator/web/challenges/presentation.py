@@ -10,6 +10,7 @@ from simulator.runs import Mistake, access, service, told
 from simulator.runs.access import Who
 from simulator.runs.challenges.types import ChallengeJson
 from simulator.runs.models import Assignment, Challenge, HandIn, Run
+from simulator.web.course.next_step import after_solving
 
 log = logging.getLogger(__name__)
 
@@ -100,7 +101,7 @@ def attempt_json(run: Run, who: Who) -> dict[str, object] | None:
         return None
     answer = attempt.answer if who.made(attempt) or not service.hides_bug(run, who) else ""
     return {**shown, "answer": answer, "assignment": attempt.assignment and brief(attempt.assignment, who), "run": str(run.pk),
-            "own": who.made(run)}
+            "own": who.made(run), "course": after_solving(attempt.challenge, who), **service.action_kinds(attempt.challenge)}
 
 
 def last_name(who: Who) -> str:

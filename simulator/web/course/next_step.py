@@ -2,7 +2,7 @@
 
     story_of    the scenario's key, which the stage records when the story is finished
     next        {"title", "url", "kind": "scenario" | "concept" | "challenge", "post": whether the URL takes a POST, which starts a run}
-    concept     {"key", "title", "url"} of the concept page named by ?concept=, if it lists the scenario | null
+    concept     {"key", "title", "url"} of the concept page named by ?concept=, if it opens the scenario | null
 """
 
 from urllib.parse import urlencode
@@ -12,7 +12,7 @@ from django.urls import reverse
 
 from simulator.runs.access import Who
 from simulator.runs.course import service, titles
-from simulator.runs.course.sequence import Step, next_step, scenarios_of
+from simulator.runs.course.sequence import Step, after_challenge, next_step, opens
 from simulator.runs.models import Challenge, Scenario
 
 
@@ -26,6 +26,16 @@ def stage_data(request: HttpRequest, scenario: Scenario | None, who: Who) -> dic
             "concept": {"key": concept, **_link(Step("concept", concept))} if concept else None}
 
 
+def after_solving(challenge: Challenge, who: Who) -> dict[str, str]:
+    """Where a solved challenge leads: {"url", "chapter": the title of the next chapter, or "" for the course's overview}."""
+    course = service.outline(who)
+    step = after_challenge(challenge.key, course)
+    if step is None:
+        return {"url": reverse("learn"), "chapter": ""}
+    chapter = next(chapter for chapter in course.chapters if step.key in chapter.concepts)
+    return {"url": reverse("learn-concept", args=[step.key]), "chapter": titles.chapter_title(chapter.key)}
+
+
 def concept_query(request: HttpRequest, scenario: Scenario) -> str:
     """The query string that passes the request's concept on to the stage of `scenario`, or ""."""
     return _query(_concept(request, scenario))
@@ -33,7 +43,7 @@ def concept_query(request: HttpRequest, scenario: Scenario) -> str:
 
 def _concept(request: HttpRequest, scenario: Scenario) -> str:
     concept: str = request.GET.get("concept") or request.POST.get("concept", "")
-    return concept if scenario.key in scenarios_of(concept) else ""
+    return concept if opens(concept, scenario.key) else ""
 
 
 def _query(concept: str) -> str:

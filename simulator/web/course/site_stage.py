@@ -3,7 +3,7 @@
 from simulator.runs import service
 from simulator.runs.course import content
 from simulator.runs.course.live import Recorded
-from simulator.runs.course.sequence import Step, next_step, scenarios_of
+from simulator.runs.course.sequence import Step, next_step, opens
 from simulator.runs.course.service import builtin_outline
 from simulator.web import shown
 from simulator.web.course.contexts import Context, Link
@@ -25,7 +25,7 @@ def stage(key: str, recorded: Recorded, trace_url: str, links: SiteLinks) -> Con
     `offers` has what next_step.py adds on a server, for each concept page that can lead here, and under "" for none.
     """
     run = recorded.run
-    concepts = ["", *(concept for concept in content.concept_keys() if key in scenarios_of(concept))]
+    concepts = ["", *(concept for concept in content.concept_keys() if opens(concept, key))]
     return {"title": display.title_of(run), "page_data": display.data(run, [run]) | {
         "trace": trace_url, "original": "server.html", "serverless": True, "story_of": key,
         "explanations": {why["event"]: service.in_words(why) for why in recorded.explanations},

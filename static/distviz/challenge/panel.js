@@ -70,6 +70,12 @@ function NextSteps({ desk, challenge, verdict, answer }) {
   return html`<div class="challenge-do">
     ${challenge.assignment && own && verdict && !verdict.untouched && html`<${HandIn} key=${run.id} desk=${desk} challenge=${challenge} verdict=${verdict} answer=${answer} />`}
     ${challenge.options.length > 0 && !verdict?.met && html`<a class="button small" href=${optionsUrl}>${t("Change the options")}</a>`}
-    ${verdict?.met && html`<a class=${`button small ${challenge.assignment ? "" : "primary"}`} href=${home}>${t("More challenges")}</a>`}
+    ${verdict?.met && html`<${CourseLink} challenge=${challenge} /><a class="button small" href=${home}>${t("More challenges")}</a>`}
   </div>`;
+}
+
+/** Leads to the next chapter or to the course's overview. In an assignment, submitting remains the main step. */
+function CourseLink({ challenge: { course, assignment } }) {
+  return html`<a class=${`button small challenge-course ${course.chapter && !assignment ? "primary" : ""}`} href=${course.url}>
+    ${course.chapter ? t("Next chapter: {title}", { title: course.chapter }) : t("Back to the course")}</a>`;
 }

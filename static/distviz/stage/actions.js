@@ -29,13 +29,18 @@ export function barred(desk) {
   return t("This run is read-only: you cannot apply actions to it.");
 }
 
+/** Why the challenge on the stage rules out this kind of action; "" if it does not. */
+export function forbidden({ challenge }, kind) {
+  return challenge && !challenge.allowed_kinds.includes(kind) ? t("This challenge does not allow this action.") : "";
+}
+
 /** Everything that can be asked of `target`, in the system's order: [{spec, target, about, reason}]; reason "" where
  *  it would change something in at least one lane. */
 export function possible(desk, target) {
   if (desk.readOnly) return [];
   const general = barred(desk);
   return desk.kernel.offers(desk, target).map(({ states, reason = "", ...offer }) => ({
-    ...offer, reason: general || desk.system.refuses?.[offer.spec.kind] || reason || refusal(offer.spec, offer.target, states),
+    ...offer, reason: general || forbidden(desk, offer.spec.kind) || desk.system.refuses?.[offer.spec.kind] || reason || refusal(offer.spec, offer.target, states),
   }));
 }
 

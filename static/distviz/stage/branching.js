@@ -5,7 +5,7 @@ import { moment, urlSeconds } from "../lib/format.js";
 import { ask } from "../lib/rest.js";
 import { t } from "../lib/text.js";
 import { lanesOf } from "./stage_state.js";
-import { actionAt, barred, deedWords } from "./actions.js";
+import { actionAt, barred, deedWords, forbidden } from "./actions.js";
 import { isGoing } from "./run_progress.js";
 import { enginesOf } from "../results/engine_versions.js";
 import { apiOf, pageOf } from "../sharing/link.js";
@@ -25,7 +25,7 @@ export class Acting {
   /** Do {kind, target, params} at the cursor: asks for a Branch of every lane. */
   act({ kind, target = "", params = {} }) {
     const { desk } = this;
-    const reason = desk.acting.peek() ? t("The previous action is still being processed.") : barred(desk);
+    const reason = desk.acting.peek() ? t("The previous action is still being processed.") : barred(desk) || forbidden(desk, kind);
     if (reason) return desk.toast(reason, { bad: true });
     desk.touched();
     performance.mark("act");

@@ -53,12 +53,21 @@ function nextStep(desk, acting, { next, remedy, leader, level }) {
   const results = desk.tab.value === "results" ? null : { title: t("View results"), run: () => (desk.tab.value = "results") };
   if (desk.lanes.value.length > 1) return results;
   const [other] = alternatives(desk);
-  if (other && !desk.workbench?.edited) return { title: alternativeText(other), run: () => compareWith(desk, other) };
+  if (other && !desk.challenge && !desk.workbench?.edited) return { title: alternativeText(other), run: () => compareWith(desk, other) };
   if (barred(desk)) return null;
-  if (remedy) return { title: remedy.title, run: () => acting.act(remedy.action) };
+  if (remedy && allows(desk, remedy.action.kind)) return { title: remedy.title, run: () => acting.act(remedy.action) };
   if (level && !desk.workbench) return results;
-  if (leader) return { title: t("Crash {node}", { node: leader }), run: () => acting.act({ kind: "crash", target: leader }) };
-  return { title: t("Inject a fault…"), run: () => openMenu(desk) };
+  if (leader && allows(desk, "crash")) return { title: t("Crash {node}", { node: leader }), run: () => acting.act({ kind: "crash", target: leader }) };
+  return allows(desk) ? { title: t("Inject a fault…"), run: () => openMenu(desk) } : results;
+}
+
+/** Whether an action of this kind, or by default some fault, would keep to the rules of the challenge. */
+function allows({ challenge, lanes, readout }, kind) {
+  if (!challenge) return true;
+  const isFault = (key) => !challenge.free_kinds.includes(key);
+  const spare = lanes.value[0].run.journal.filter((action) => isFault(action.kind)).length < challenge.faults;
+  return readout.value < (challenge.until_s ?? Infinity) * 1e9
+    && challenge.allowed_kinds.some((key) => (kind ? key === kind : isFault(key)) && (spare || !isFault(key)));
 }
 
 function alternativeText({ title, config }) {

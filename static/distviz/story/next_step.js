@@ -15,8 +15,12 @@ export function NextStep({ story }) {
   if (!offered && !concept) return null;
   return html`<div class="story-next">
     ${offered && html`<${Offer} step=${following} />`}
-    ${concept && html`<a class="story-back" href=${concept.url}>${t("Back to: {title}", { title: concept.title })}</a>`}
+    ${concept && html`<${BackLink} concept=${concept} />`}
   </div>`;
+}
+
+export function BackLink({ concept }) {
+  return html`<a class="story-back" href=${concept.url}>${t("Back to: {title}", { title: concept.title })}</a>`;
 }
 
 function Offer({ step }) {
