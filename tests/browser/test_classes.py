@@ -44,6 +44,11 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
     page.set_viewport_size(DESKTOP)
     page.get_by_label("Title").fill("Spring")
     page.get_by_label(f"Due date (optional): {third.title.en}").fill("2020-03-01")
+    for course in ("This site's course", "Short course"):  # switching keeps the input
+        page.get_by_role("link", name=course).click()
+        expect(page.get_by_role("link", name=course)).to_have_attribute("aria-current", "true")
+        page.wait_for_load_state("networkidle")
+    expect(page.get_by_label("Title")).to_have_value("Spring")
     found += barriers(page)
     page.get_by_role("button", name="Create link").click()
     page.wait_for_url(re.compile("/classes/[0-9a-f-]{36}/"))

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from django import forms
-from django.contrib import admin
+from django.contrib import admin, messages
 from django.db.models import Count, QuerySet
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
@@ -59,7 +59,8 @@ class CourseForm(forms.ModelForm):
         """The editor's rows: the selected chapters in order, then the others."""
         builtin = {entry["key"]: entry["concepts"] for entry in service.builtin_chapters()}
         selected = {entry["key"]: entry["concepts"] for entry in self["chapters"].value() if entry["key"] in builtin}
-        return [{"key": key, "title": titles.chapter_title(key), "selected": key in selected,
+        classes = service.classes_by_chapter(self.instance) if self.instance.pk else {}
+        return [{"key": key, "title": titles.chapter_title(key), "selected": key in selected, "classes": classes.get(key, []),
                  "concepts": _concept_rows(key, selected.get(key, builtin[key]), builtin[key])} for key in selected | builtin]
 
 
@@ -94,10 +95,14 @@ class CourseAdmin(admin.ModelAdmin):
         return {}
 
     def save_model(self, request: HttpRequest, obj: Course, form: CourseForm, change: bool) -> None:
-        """Record the author of a new course."""
+        """Record the author of a new course, and name the classes whose tables change."""
         if not change:
             obj.author = request.user
+        before = service.assigned_now(obj)
         service.save_course(obj, form.cleaned_data["site_default"])
+        for title, chapters in service.changed_classes(obj, before):
+            text = _("This changes the progress table of the class “{title}”: {chapters}. The learners' answers are kept.")
+            messages.warning(request, text.format(title=title, chapters=" · ".join(map(titles.chapter_title, chapters))))
 
 
 @admin.register(CourseClass)

@@ -2,7 +2,7 @@
 
 list.html   GET /classes/                       `taught`: the user's classes with `learners`; `joined`: their memberships, current first
 form.html   GET, POST /classes/new/ and /classes/<uuid>/edit/, with ?course=<id>, or empty for the site's course
-    form, existing, course, courses
+    form, existing, course, courses, course_editor (a URL or ""). A link to another course carries the form's fields in its query.
 class.html  GET /classes/<uuid>/                the invitation and a learner's own progress; for the teacher also the table
     course_class, teacher (a name or ""), membership, current (whether the user follows this class's course), chapters, table | null
     POST to join/ (name), leave/, remove/ (learner) and delete/
@@ -15,6 +15,7 @@ from django.contrib.auth.views import redirect_to_login
 from django.db.models import Count
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 
@@ -60,6 +61,8 @@ def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
     course = _chosen_course(request, existing)
     form = ClassForm(request.POST if request.method == "POST" else None, service.course_outline(course),
                      existing.title if existing else "", existing.assigned if existing else {})
+    if "title" in request.GET:
+        form.initial = {name: request.GET.get(name, "") for name in form.fields}
     if form.is_valid():
         try:
             return redirect("class", id=service.save_class(who, form.cleaned_data["title"], course, form.assigned(), existing).pk)
@@ -67,6 +70,7 @@ def edit(request: HttpRequest, id: UUID | None = None) -> HttpResponse:
             form.add_error(None, error.say(_))
     return render(request, "classes/form.html", {
         "form": form, "existing": existing, "course": course, "courses": Course.objects.defer("chapters"), "page_data": data_of(request),
+        "course_editor": _course_editor(request, course),
     }, status=400 if form.errors else 200)
 
 
@@ -137,6 +141,14 @@ def _chosen_course(request: HttpRequest, existing: CourseClass | None) -> Course
     if key and not (key.isdecimal() and len(key) <= LONGEST_ID):
         raise Http404("no such Course")
     return get_object_or_404(Course, pk=int(key)) if key else None
+
+
+def _course_editor(request: HttpRequest, course: Course | None) -> str:
+    """The admin's page for the class's course, if the user may use it. The built-in course is changed by copying it."""
+    course = course or Course.objects.filter(is_default=True).first()
+    if not (request.user.is_staff and request.user.has_perm("runs.change_course" if course else "runs.add_course")):
+        return ""
+    return str(reverse("admin:runs_course_change", args=[course.pk]) if course else reverse("admin:runs_course_add"))
 
 
 def _assigned_chapters(row: CourseClass, who: Who) -> list[dict[str, object]]:
