@@ -29,7 +29,7 @@ export function barred(desk) {
   return t("This run is read-only: you cannot apply actions to it.");
 }
 
-/** Why the challenge on the stage rules out this kind of action; "" if it does not. */
+/** Why a challenge forbids `kind`, or "". */
 export function forbidden({ challenge }, kind) {
   return challenge && !challenge.allowed_kinds.includes(kind) ? t("This challenge does not allow this action.") : "";
 }

@@ -61,7 +61,7 @@ function nextStep(desk, acting, { next, remedy, leader, level }) {
   return allows(desk) ? { title: t("Inject a fault…"), run: () => openMenu(desk) } : results;
 }
 
-/** Whether an action of this kind, or by default some fault, would keep to the rules of the challenge. */
+/** Whether the rules still allow `kind`, or by default any fault. */
 function allows({ challenge, lanes, readout }, kind) {
   if (!challenge) return true;
   const isFault = (key) => !challenge.free_kinds.includes(key);

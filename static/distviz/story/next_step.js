@@ -15,12 +15,8 @@ export function NextStep({ story }) {
   if (!offered && !concept) return null;
   return html`<div class="story-next">
     ${offered && html`<${Offer} step=${following} />`}
-    ${concept && html`<${BackLink} concept=${concept} />`}
+    ${concept && html`<a class="story-back" href=${concept.url}>${t("Back to: {title}", { title: concept.title })}</a>`}
   </div>`;
-}
-
-export function BackLink({ concept }) {
-  return html`<a class="story-back" href=${concept.url}>${t("Back to: {title}", { title: concept.title })}</a>`;
 }
 
 function Offer({ step }) {

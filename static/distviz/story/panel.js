@@ -4,12 +4,12 @@ import { html, useState } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Original } from "../sharing/reader_tools.js";
 import { possible, perform } from "./call_to_action.js";
-import { BackLink, NextStep } from "./next_step.js";
+import { NextStep } from "./next_step.js";
 import { Linked } from "../stage/concepts.js";
 
 export function StoryPanel({ desk, acting }) {
   const { story } = desk;
-  if (!story.beats.length) return story.concept && html`<div class="story"><${BackLink} concept=${story.concept} /></div>`;
+  if (!story.beats.length) return story.concept && html`<div class="story"><${NextStep} story=${story} /></div>`;
   const beats = story.applicable.value;
   const current = story.current.value;
   const diverged = beats.length < story.beats.length && !beats.at(-1)?.taken;
