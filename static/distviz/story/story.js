@@ -22,7 +22,7 @@ export class Story {
    *  The last argument is the course's part of the page data (simulator/web/course/next_step.py). */
   constructor(desk, beats, { story_of = null, next = null, concept = null } = {}) {
     this.desk = desk;
-    this.written = beats;
+    this.written = signal(beats);
     this.following = next;
     this.concept = concept;
     /** The index of the beat at which playback stops, or null. */
@@ -31,7 +31,7 @@ export class Story {
     const written = computed(() => {
       const { journal } = desk.lanes.value[0].run;
       const changed_ns = Math.min(Infinity, ...journal.map(({ at_ns }) => at_ns));
-      return this.written.map((beat, index) => entry(beat, index + 1, journal)).filter(({ at_ns }) => at_ns <= changed_ns);
+      return this.written.value.map((beat, index) => entry(beat, index + 1, journal)).filter(({ at_ns }) => at_ns <= changed_ns);
     });
     /** The beats that the kernel derives from the runs themselves. */
     this.added = computed(() => desk.kernel.addedBeats?.(desk, written.value) ?? []);
@@ -53,11 +53,11 @@ export class Story {
 
   /** The whole story. With added beats it has no part that the user could have left. */
   get beats() {
-    return this.added.value.length ? this.applicable.value : this.written;
+    return this.added.value.length ? this.applicable.value : this.written.value;
   }
 
   set beats(beats) {
-    this.written = beats;
+    this.written.value = beats;
   }
 
   /** Plays up to the next beat and stops. Seeks there at once if called again on the way, or with reduced motion. */
