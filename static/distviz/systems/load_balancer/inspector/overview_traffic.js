@@ -34,7 +34,7 @@ export function Overview({ desk, node }) {
     <section class="requests-now"><h3>${t("Right now")}</h3><${LaneTable} lanes=${lanes} rows=${rows} caption=${t("Current counters")} /></section>
     ${node === "balancer" && html`<${Strategy} lanes=${lanes} />`}
     ${node === "balancer" && lanes.map((lane, index) => frames[index]?.balancers.length > 1 && html`<${Balancers} key=${index} desk=${desk} lane=${lane} frame=${frames[index]} many=${lanes.length > 1} />`)}
-    ${node === null && desk.scenario && !desk.story.written.length && html`<${Scenario} desk=${desk} />`}
+    ${node === null && desk.scenario && !desk.story.written.value.length && html`<${Scenario} desk=${desk} />`}
     ${lanes.map((lane, index) => frames[index] && html`<${StandingOut} key=${index} desk=${desk} lane=${lane} frame=${frames[index]} many=${lanes.length > 1} />`)}`;
 }
 
