@@ -51,6 +51,8 @@ class Reader:
         self.events_ns = [row["at_ns"] for table in ("actions", "health", "network") for row in self.rows(table)]
         if self.system == "load_balancer":
             self.events_ns += [row["at_ns"] for row in self.rows("changes")]
+        reached = self.run["summary"].get("reached", {})
+        self.events_ns += [reached[anomaly] for anomaly in ("update_lost", "writes_skewed") if reached.get(anomaly) is not None]
         self.hostile = {part["name"] for part in self.config.get("parts", []) if part.get("hostile")}
         self.violated_ns = min((row["at_ns"] for row in self.rows("breaches")), default=None)
 
