@@ -69,7 +69,7 @@ function delayedAt(store, { t_ns, number }) {
   const { meta, tables: { requests, attempts } } = store.segment(number);
   const hop_ns = longestHop(store) + 1e6;
   let count = 0;
-  for (const { sent_ns: sent, at_balancer: arrived, at_server: forwarded, back, done, outcome } of [requests, attempts].filter(Boolean)) {
+  for (const { sent_ns: sent, at_balancer: arrived, at_server: forwarded, back, done, outcome } of [requests, attempts].filter((table) => table?.at_server)) {
     for (let row = 0; row < sent.length; row += 1) {
       const offset = t_ns - sent[row];
       const over = offset >= forwarded[row] || offset >= back[row] || offset >= done[row];
