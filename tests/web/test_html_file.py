@@ -113,7 +113,7 @@ def test_styles_match_stage_except_classroom_styles(visitor, run_of):
     linked = [re.sub(r"^/static/\w+/", "", href) for href in re.findall(r'<link rel="stylesheet" href="([^"]+)"', page)]
     colours = ["distviz/style/tokens.css", "distviz/style/tokens_dark.css"]
     of_classes = ["distviz/style/challenge.css", "distviz/style/lesson.css"]
-    assert sorted(linked) == sorted([*colours, *html_file.STYLES, *of_classes])
+    assert sorted(linked) == sorted([*colours, *html_file.STYLES, *of_classes, "distviz/systems/load_balancer/stage.css"])
 
 
 @pytest.mark.proof
