@@ -1,8 +1,12 @@
 """The space-time diagram and the history of the clients in a real browser, over Segments made up by the test."""
 
+import zlib
+
+import msgpack
 import pytest
 from playwright.sync_api import expect
 
+from tests.front.fake_cluster import FakeCluster
 from tests.front.spacetime_pages import ACTORS, quiet, view
 from tests.front.synthetic_actors import CUT, DELIVERED
 
@@ -224,3 +228,20 @@ def test_the_filter_takes_words_and_outcomes(view):
     expect(page.locator(".history-rows tbody tr")).to_have_count(len(left))
     page.get_by_role("searchbox").fill("nobody said this")
     expect(page.get_by_text("No operations match this filter.")).to_be_visible()
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize(("stride", "notes"), [(1, []), (4, ["showing 1 in 4 messages"])])
+def test_diagram_says_when_the_trace_has_only_a_sample_of_the_messages(page, site, stride, notes):
+    def sampled(payload):
+        segment = msgpack.unpackb(zlib.decompress(payload))
+        segment.get("meta", segment["tables"].get("meta"))["messages"]["stride"] = stride
+        return zlib.compress(msgpack.packb(segment))
+
+    fake = FakeCluster("paxos-one-proposer")
+    fake.payloads = {run: [sampled(payload) for payload in payloads] for run, payloads in fake.payloads.items()}
+    fake.open(page, site)
+    page.get_by_role("tab", name="Space-time").click()
+    expect(page.locator(".spacetime-head").first).to_be_visible()
+    expect(page.locator(".spacetime .lane-hint")).to_have_count(0)
+    expect(page.locator(".spacetime-count")).to_have_text(notes)

@@ -46,8 +46,11 @@ function Count({ desk, diagram, seen }) {
   const { scene, look } = diagram;
   if (!look || look.model.parts.length === 0) return html`<p class="lane-hint" role="status">${t("Waiting for the run's first data…")}</p>`;
   const stride = Math.max(1, ...desk.lanes.value.flatMap(({ store }) => store.segments().map(desk.kernel.stride)));
-  if (!scene.dense) return stride > 1 ? html`<p class="spacetime-count">${desk.kernel.thinned(stride)}</p>` : null;
-  return html`<p class="spacetime-count">${t("{count} messages in view, shown as density bands: sent messages on one side of each process line, received messages on the other. Zoom in to see individual messages.", { count: number(scene.messages) })}</p>`;
+  const notes = [
+    stride > 1 && desk.kernel.thinned(stride),
+    scene.dense && t("{count} messages in view, shown as density bands: sent messages on one side of each process line, received messages on the other. Zoom in to see individual messages.", { count: number(scene.messages) }),
+  ].filter(Boolean);
+  return notes.length > 0 && html`<p class="spacetime-count">${notes.join(" · ")}</p>`;
 }
 
 /** What is chosen, in words, for those who do not see the picture. */
