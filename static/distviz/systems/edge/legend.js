@@ -80,7 +80,8 @@ export function drawPanel(pen, box, { title, rows, all, rollout }, scale) {
 /** The count of a row that is not part of the total, below a rule. */
 function drawApart(pen, { x, y, width, step }, { words, count }, all) {
   const room = width - 48 - widthOf(pen, words, 12, 450);
-  const text = [t("{done} of {all}", { done: number(count), all: number(all) })].find((share) => widthOf(pen, share, 12, 650) <= room) ?? number(count);
+  const share = t("{done} of {all}", { done: number(count), all: number(all) });
+  const text = widthOf(pen, share, 12, 650) <= room ? share : number(count);
   pen.line(x + 11, y - step / 2, x + width - 11, y - step / 2, pen.theme.line2);
   pen.text(x + width - 11, y, text, { size: 12, weight: 650, colour: pen.theme.ink, align: "right" });
 }

@@ -148,7 +148,11 @@ export class Picture extends Cards {
     const values = { late: number(late), all: number(all), age };
     const missing = isSwamped(site.fields) ? all - sum(this.fleet.at.get(site.id), connectedOf) : 0;
     const isTroubled = late > 0 || missing > 0;
-    const choices = missing > 0 ? [t("{count} of {all} not connected", { count: number(missing), all: number(all) })] : late ? [all > 1 && t("{late} of {all} stale, up to {age}", values), all > 1 ? t("up to {age} old", values) : t("{age} old", values), `≤ ${age}`, age, age.replace(" ", "")] : [devicesText(all), number(all)];
+    const stale = [all > 1 && t("{late} of {all} stale, up to {age}", values), all > 1 ? t("up to {age} old", values) : t("{age} old", values), `≤ ${age}`, age, age.replace(" ", "")];
+    const choices = [ // the first that fits is shown
+      missing > 0 && t("{count} of {all} not connected", { count: number(missing), all: number(all) }),
+      ...(late ? stale : [devicesText(all), number(all)]),
+    ];
     const look = { size: (isTroubled && width > 90 ? 13 : 11) * scale, weight: isTroubled && width > 60 ? 700 : 450, colour: isTroubled ? this.theme.ink : this.theme.ink3, align: "center" };
     const label = choices.find((text) => text && widthOf(pen, text, look.size, look.weight) <= width - 2);
     if (label) pen.text(x + width / 2, y + height - grid.caption / 2, label, look);
