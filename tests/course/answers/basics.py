@@ -3,7 +3,7 @@
 from collections import Counter
 
 from simulator.engine.clock import MS
-from simulator.scenarios.play import prepare
+from tests.course.actors import messages
 from tests.course.traffic import component, mean_latency_ms, metric, near, node, operations, requests, total
 
 
@@ -80,9 +80,9 @@ def message_queue(run):
 
 
 def publish_subscribe(run):
-    senders = Counter(
-        source.split("-")[0] for block in prepare(run.document).messages()
-        for kind, source, sent_ns in zip(block["kind"], block["src"], block["sent_ns"], strict=True)
-        if kind == "Publish" and run.pause_ns < sent_ns <= run.until_ns)
-    assert (senders["region"], senders["site"]) == (4, 200)
-    return {"one": senders["cloud"] == 1, "sites": senders["cloud"] == 4, "devices": senders["cloud"] == 200}
+    published = [message for message in messages(run, kind="Publish") if run.from_ns < message.sent_ns < message.at_ns <= run.until_ns]
+    assert Counter(message.src.split("-")[0] for message in published if message.sent_ns <= run.pause_ns) == {"cloud": 1}
+    received = Counter(message.dst for message in published)
+    assert [received[f"device-{number}"] for number in range(12)] == [1] * 12
+    [count] = {received[f"site-{number}"] for number in range(3)}
+    return {"one": count == 1, "devices": count == 4, "all": count == 12}

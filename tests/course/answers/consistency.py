@@ -91,26 +91,28 @@ def stale_read(run):
 
 
 def logical_clock(run):
-    [write] = revealed(run, client="client-2", f="write")
-    before = run.state("replica-2", stored(run, "replica-2", write).at_ns - 1)
-    paused = run.state("replica-2", run.pause_ns)
-    assert (paused["lamport"], before["lamport"], sum(before["vector"]) - sum(paused["vector"])) == (35, 43, 43)
-    assert before["store"][write["key"]]["tag"]["counter"] > 36
-    assert numbers(before["store"]["z"]["value"], write["value"]) == [150, 155]
-    stamp = run.state("replica-2", write["completed_ns"])["store"][write["key"]]["tag"]["counter"]
-    return {"own": stamp == 36, "highest": stamp == 44, "total": stamp == 79}
+    first, second, last = writes = operations(run, f="write")[-3:]
+    assert numbers(*(write["value"] for write in writes)) == [20, 21, 22] and revealed(run, f="write") == [second, last]
+    assert [run.state(replica, run.pause_ns)["lamport"] for replica in ("replica-0", "replica-1")] == [5, 5]
+    states = [run.state(write["client"].replace("client", "replica"), write["completed_ns"]) for write in writes]
+    stamps = [state["store"]["x"]["tag"]["counter"] for state in states]
+    assert stamps == [15, 6, 7] and seconds(last["invoked_ns"] - first["invoked_ns"]) == 0.4
+    held = {values(run, replica, run.until_ns)["x"] for replica in nodes(run, "replica")}
+    return {"first": held == {first["value"]}, "last": held == {last["value"]}, "split": len(held) > 1}
 
 
 def vector_clock(run):
-    replicas = ("replica-1", "replica-2")
-    assert [run.state(replica, run.pause_ns)["vector"] for replica in replicas] == [[19, 23, 0, 0], [0, 0, 18, 18]]
-    assert run.state("replica-1", run.until_ns)["vector"] == [19, 23, 18, 18]
-    assert numbers(*(values(run, "replica-1", t_ns)["a"] for t_ns in (run.pause_ns, run.until_ns))) == [113, 127]
-    first, second = (
-        {version["value"] for event, store in changes(run, replica, "store") if event.at_ns <= run.pause_ns for version in store.values()}
-        for replica in replicas
-    )
-    return {"first": first > second, "second": second > first, "both": first - second and second - first}
+    def held(replica, key, t_ns):
+        state = run.state(replica, t_ns)["store"][key]
+        vector = [dict(state["seen"]).get(client, 0) for client in nodes(run, "client")]
+        return sorted(numbers(*(sibling[-1] for sibling in state["values"]))), vector
+
+    assert [held(replica, key, run.pause_ns) for key in "xy" for replica in ("replica-0", "replica-4")] == [
+        ([4], [0, 0, 0, 0, 3]), ([11], [0, 0, 0, 0, 10]), ([20], [19, 2, 0, 0, 0]), ([15], [0, 2, 0, 14, 8])]
+    [(x, y)] = {tuple(tuple(held(replica, key, run.until_ns)[0]) for key in "xy") for replica in nodes(run, "replica")}
+    assert (x, y) == ((11,), (15, 20)) and not revealed(run, f="write")
+    counts = (len(x), len(y))
+    return {"x": counts == (2, 1), "y": counts == (1, 2), "both": counts == (2, 2), "neither": counts == (1, 1)}
 
 
 def _temperatures(run, node, t_ns):

@@ -80,10 +80,10 @@ def failure_detector(run):
 
 
 def availability(run):
-    config, measured = run.document.config, metric(run.summary, "majority_up")
-    up = config["mtbf_s"] / (config["mtbf_s"] + config["mttr_s"])
-    assert (round(up, 2), round(up**3 + 3 * up**2 * (1 - up), 3), round(measured, 3)) == (0.95, 0.992, 0.994)
-    return {"lower": measured < 0.9, "same": near(measured, 0.95, 0.02), "higher": measured > 0.98}
+    services = [component(run, name, 6) for name in ("stock", "payment", "shipping")]
+    assert all(near(service["failed"] / (service["answered"] + service["failed"]), 0.1, 0.15) for service in services)
+    measured = total(run, "ok") / (total(run, "ok") + total(run, "failed"))
+    return {"product": near(measured, 0.73, 0.02), "weakest": near(measured, 0.9, 0.05), "redundant": measured > 0.99}
 
 
 def availability_zone(run):

@@ -2,6 +2,8 @@
 
 from collections import Counter
 
+from simulator.scenarios.content import Lane
+from tests.course.actors import variant
 from tests.course.traffic import near, node, queues, requests, total
 
 
@@ -24,7 +26,7 @@ def reverse_proxy(run):
     share = forwarded / len(sent)
     assert near(len(sent) / 3, 1200) and near(forwarded / 3, 400) and near(1 - share, 2 / 3)
     keeps_up = sum(queues(run, 6)) < 20
-    return {"no": not keeps_up, "yes": keeps_up and 0.1 < share < 0.5, "idle": share <= 0.1}
+    return {"no": not keeps_up, "yes": keeps_up and near(share, 1 / 3), "idle": share <= 0.1}
 
 
 def tail_latency(steady, pausing):
@@ -69,11 +71,19 @@ def sticky_sessions(run):
 
 
 def maglev(run):
-    before, after = (dict(zip(sent.source, sent.server, strict=True)) for sent in (requests(run, 10, 25), requests(run, 27.5, 40)))
-    moved = {client for client in before if after[client] != before[client]}
-    own = {client for client in before if before[client] == "server-3"}
-    assert (len(before), len(own), len(moved)) == (200, 13, 13)
-    return {"own": moved == own, "half": near(len(moved), 100, 0.5), "all": len(moved) > 150}
+    def servers(lane):
+        return (dict(zip(sent.source, sent.server, strict=True)) for sent in (requests(lane, 20, 25), requests(lane, 27.5)))
+
+    def moves(lane):
+        before, after = servers(lane)
+        return {before[client]: after[client] for client in before if after[client] != before[client]}
+
+    before, after = servers(run)
+    assert sorted(before.values()) == ["server-2", "server-3", "server-5", "server-7"] and list(after.values()).count("server-5") == 2
+    modulo = Lane(title="Modulo", config=run.document.config | {"strategy": {"name": "source_hash"}})
+    assert len(moves(variant(run, "crash-at-the-peak", modulo))) == 3
+    moved = moves(run)
+    return {"own": moved == {"server-3": "server-5"}, "some": len(moved) in (2, 3), "all": len(moved) == 4}
 
 
 def layer_4_and_layer_7_load_balancing(layer_4, layer_7):
@@ -126,12 +136,13 @@ def panic_threshold(run):
 
 
 def slow_start(run):
-    def share(start, end):
-        sent = requests(run, start, end)
-        return len(sent.to("server-3")) / (len(sent) / 20)
+    def rates(start, end):
+        return [round(len(requests(run, start, end).to(f"server-{number}")) / (end - start)) for number in range(4)]
 
-    assert share(40, 41.9) == 0 and share(42, 45) < share(45, 52) and near(share(52, 58), 1)
-    return {"more": share(42, 52) > 1, "half": near(share(42, 52), 0.5, 0.2), "none": share(42, 52) == 0}
+    assert rates(42, 45) == [14, 0, 14, 14] and 0 < rates(48, 51)[1] < rates(54, 57)[1]
+    other, restarted, *rest = rates(54, 57)  # centred on the middle of the window, which opens at 45.5 s
+    assert [other, *rest] == [12, 12, 12]
+    return {"most": near(restarted, 21), "ramp": restarted == other / 2, "full": near(restarted, other), "none": restarted == 0}
 
 
 def coordinated_omission(closed_loop, open_loop):

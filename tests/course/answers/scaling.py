@@ -40,11 +40,10 @@ def retry_storm(run):
     return {"drain": growth < 0.8, "level": near(growth, 1, 0.2), "grow": growth > 1.2}
 
 
-def queueing(run):
-    sent = requests(run)
-    share = np.mean(sent.start_ns > sent.at_server_ns)
-    assert near(share, 0.6)
-    return {"none": share < 0.05, "some": near(share, 0.2, 0.5), "most": share > 0.5}
+def queueing(light, heavy):
+    low, high = (requests(run, 0).latency_ms(99) for run in (light, heavy))
+    assert (round(low, -2), round(high, -2)) == (700, 2100)
+    return {"same": high < 1.5 * low, "double": near(high, 2 * low, 0.25), "more": high > 3 * low}
 
 
 def flash_crowd(run):

@@ -1,8 +1,8 @@
 """What the runs show for the questions of the chapter on distributed transactions."""
 
-from collections import defaultdict
-from statistics import mean, median
+from collections import Counter
 
+from simulator.engine.clock import S
 from tests.course.actors import (
     changes,
     first_change,
@@ -88,18 +88,15 @@ def isolation_level(snapshot, serializable):
 
 
 def saga(run):
-    by_order = defaultdict(list)
-    for message in messages(run):
-        by_order[message.body["request"]].append(message)
-    finished = [order for order in by_order.values() if is_revealed(run, order[-1].at_ns) and order[-1].dst == "customers-0"]
-    failed = [order for order in finished if order[-1].body["outcome"] == "failed"]
-    assert 0.4 < len(failed) / len(finished) < 0.6
-    assert 1.4 < mean(sum(message.dst == "payment-0" for message in order) for order in finished) < 1.6
-    replies = [[message for message in order if message.src == "payment-0"] for order in failed]
-    assert {reply.body["outcome"] for pair in replies for reply in pair} == {"ok"}
-    assert seconds(median(pair[-1].sent_ns - pair[0].sent_ns for pair in replies)) == 0.1
-    [calls] = {tuple(message.body["endpoint"] for message in order if message.dst == "payment-0") for order in failed}
-    return {"rollback": set(calls) - {"charge", "refund"}, "refund": calls == ("charge", "refund"), "stays": calls == ("charge",)}
+    def calls(service, from_ns, until_ns):
+        return Counter(call.body["endpoint"] for call in messages(run, dst=f"{service}-0") if from_ns <= call.sent_ns < until_ns)
+
+    before, after = ((t_ns - S, t_ns) for t_ns in (run.pause_ns, run.until_ns))
+    assert [calls(service, *before).total() for service in ("stock", "payment", "shipping")] == [20, 20, 20]
+    assert calls("stock", *after) == {"reserve": 20, "release": 20} and not calls("shipping", *after)
+    assert {reply.body["outcome"] for reply in messages(run, src="stock-0")} == {"ok"}
+    rate = calls("stock", *after).total()
+    return {"none": rate == 0, "same": rate == 20, "double": rate == 40}
 
 
 def distributed_transaction(run):
@@ -195,7 +192,7 @@ def read_committed(run):
     [reply] = [reply for reply in messages(run, kind="Peeked", src="replica-0", dst="client-0") if is_revealed(run, reply.at_ns)]
     value, waited = reply.body["version"]["value"], reply.sent_ns >= decided_ns
     previous = values(run, "replica-0", run.pause_ns)["x"]
-    assert numbers(previous) == [19]
+    assert numbers(previous, write["value"]) == [19, 20] and run.until_ns < decided_ns
     assert any(is_revealed(run, message.sent_ns) for message in messages(run, kind="Submit", src="client-0"))
     return {"previous": value == previous and not waited, "dirty": value == write["value"] and not waited, "waits": waited}
 
@@ -252,7 +249,8 @@ def transactional_outbox(run):
     assert metric(variant(run, "architecture-outbox").summary_at(15_000_000_000), "unpublished") == 116
     earlier, final = run.summary_at(run.until_ns - 1_000_000_000), run.summary_at(run.until_ns)
     placed = final["operations"]["ok"] - earlier["operations"]["ok"]
-    assert metric(final, "events_processed") - metric(earlier, "events_processed") > 2 * placed
+    rate = metric(final, "events_processed") - metric(earlier, "events_processed")
+    assert rate > 150
     failed, pending = after["operations"]["fail"], metric(after, "unpublished")
     shipped = metric(after, "events_processed") >= during["operations"]["ok"]
-    return {"rejected": failed, "delayed": not failed and not pending and shipped, "unshipped": not failed and not shipped}
+    return {"rejected": failed, "delayed": not failed and not pending and shipped and rate > 2 * placed, "unshipped": rate < 1.5 * placed}
