@@ -40,6 +40,12 @@ def test_long_log_shows_newest_and_divergent_entries_and_counts_the_rest(ask):
             assert left_out(columns) + len([index for index in seen if index <= 115]) == 115
 
 
+@pytest.mark.proof
+def test_narrow_log_always_shows_its_last_entry(ask):
+    for last in range(20, 26):
+        assert last in shown(ask("layouts/logs.js", "columnsOf", {"first": 1, "last": last, "parting": [15, 16]}, 10))
+
+
 def test_compacted_prefix_collapses_to_one_column(ask):
     columns = ask("layouts/logs.js", "columnsOf", {"first": 84, "last": 90, "parting": None}, 20)
     assert columns[0] == {"from": 1, "until": 83} and shown(columns)[0] == 84

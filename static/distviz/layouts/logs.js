@@ -32,14 +32,20 @@ export function logArea(count, width, height) {
 export function columnsOf({ first, last, parting }, fitting) {
   const before = first > 1 ? GAP_CELLS : 0;
   if (last - first + 1 + before <= fitting) return [...gap(1, first - 1), ...row(first, first + fitting - before - 1)];
-  const end = Math.ceil(last / STEP) * STEP;
+  const end = roundedUp(last, STEP);
   const newest = end - (fitting - GAP_CELLS) + 1;
   if (parting === null || parting[0] >= newest) return [...gap(1, newest - 1), ...row(newest, end)];
   const from = Math.max(first, parting[0] - 1);
   const lead = from > 1 ? GAP_CELLS : 0;
   const around = Math.min(parting[1] - from + 2, Math.floor((fitting - GAP_CELLS - lead) / 2));
-  const rest = Math.max(from + around, end - (fitting - GAP_CELLS - lead - around) + 1);
-  return [...gap(1, from - 1), ...row(from, from + around - 1), ...gap(from + around, rest - 1), ...row(rest, end)];
+  const tail = fitting - GAP_CELLS - lead - around;
+  const until = roundedUp(last, Math.min(STEP, Math.ceil(tail / 2))); // a larger step would leave a short tail without entries
+  const rest = Math.max(from + around, until - tail + 1);
+  return [...gap(1, from - 1), ...row(from, from + around - 1), ...gap(from + around, rest - 1), ...row(rest, until)];
+}
+
+function roundedUp(index, step) {
+  return Math.ceil(index / step) * step;
 }
 
 /** Elides a range unless it is no wider than the gap that would replace it. */
