@@ -6,6 +6,8 @@ import { LOOK } from "/static/distviz/trace/messages.js";
 import { TraceStore } from "/static/distviz/trace/store.js";
 
 const LINGER_S = 0.45;
+/** More messages than this are drawn as dots, which may overlap. */
+const SYMBOLS_UP_TO = 160;
 /** The legend's words for the states of a message, whose marks resemble others. */
 const LOOKS = [[LOOK.DEAD, "lost message"], [LOOK.WAITING, "queued message"], [LOOK.TRAIL, "faded: delivered"]];
 let [store, run, Picture, theme] = [];
@@ -43,18 +45,39 @@ function record(context) {
 const inside = (box, { x, y }) => x >= box.x && x <= box.x + box.width && y >= box.y && y <= box.y + box.height;
 const meet = (a, b) => a.x + 1 < b.x + b.width && b.x + 1 < a.x + a.width && a.y + 1 < b.y + b.height && b.y + 1 < a.y + a.height;
 
-/** What a new picture of this size shows at `t_ns`. */
-export function look(width, height, t_ns) {
+function newPicture(width, height) {
   const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));
   picture.setTheme(theme);
   picture.resize(width, height);
+  return picture;
+}
+
+function viewAt(t_ns) {
+  return { store, run, t_ns, linger_ns: LINGER_S * 1e9 * actors.pace(store), dots_at_most: 500 };
+}
+
+/** A copy of a canvas, as a context whose pixels can be read. */
+function readable(canvas, width, height) {
+  const copy = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
+  copy.drawImage(canvas, 0, 0, width, height);
+  return copy;
+}
+
+/** The name of the theme's colour behind the name of a log, or null. */
+function badgeOf(context, area, nth) {
+  const { data } = context.getImageData(area.x + 3, area.y + area.head + (nth + 0.5) * area.row, 1, 1);
+  const colour = `#${[...data.slice(0, 3)].map((value) => value.toString(16).padStart(2, "0")).join("")}`;
+  return ["accent", "failedSoft"].find((name) => theme[name] === colour) ?? null;
+}
+
+/** What a new picture of this size shows at `t_ns`. */
+export function look(width, height, t_ns) {
+  const picture = newPicture(width, height);
   const [links, nodes, top] = picture.contexts.map(record);
-  const shown = picture.draw({ store, run, t_ns, linger_ns: LINGER_S * 1e9 * actors.pace(store), dots_at_most: 500 });
+  const shown = picture.draw(viewAt(t_ns));
   const inLegend = ({ y }) => y >= picture.height;
   const texts = [...links.texts, ...nodes.texts];
-  const copy = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
-  copy.drawImage(picture.canvases[2], 0, 0, width, height);
-  const { data } = copy.getImageData(0, 0, width, height);
+  const { data } = readable(picture.canvases[2], width, height).getImageData(0, 0, width, height);
   const isCovered = (box) => {
     for (let y = Math.round(box.y); y < Math.round(box.y + box.height); y += 1) {
       for (let x = Math.round(box.x); x < Math.round(box.x + box.width); x += 1) if (data[4 * (y * width + x) + 3] > 40) return true;
@@ -64,7 +87,13 @@ export function look(width, height, t_ns) {
   const samples = new Set(nodes.paths().filter(inLegend).map(({ form }) => form));
   const { buffer, visible } = picture.couriers;
   const flying = Array.from({ length: buffer.count }, (_, at) => at).filter((at) => visible[at] && buffer.look[at] <= LOOK.TRAIL);
+  const marks = Array.from({ length: buffer.count }, (_, at) => at).filter((at) => visible[at]).map((at) => ({ x: picture.couriers.x[at], y: picture.couriers.y[at] }));
+  const [wires, cards] = picture.canvases.slice(0, 2).map((canvas) => readable(canvas, width, height));
+  const isOnWire = ({ x, y }) => wires.getImageData(Math.round(x) - 3, Math.round(y) - 3, 7, 7).data.some((value, nth) => nth % 4 === 3 && value > 20);
   return {
+    offWire: marks.filter((mark) => !isOnWire(mark)).length,
+    overlapping: buffer.count > SYMBOLS_UP_TO ? 0 : marks.filter((a, nth) => marks.slice(nth + 1).some((b) => Math.hypot(a.x - b.x, a.y - b.y) < 10)).length,
+    badges: Object.fromEntries(picture.area ? picture.logs.map(({ node }, nth) => [node.id, badgeOf(cards, picture.area, nth)]) : []),
     texts: [...texts, ...top.texts].filter((text) => !inLegend(text)).map(({ text }) => text),
     legend: texts.filter(inLegend).map(({ text }) => text),
     cards: Object.fromEntries(shown.nodes.map(({ id }) => [id, texts.filter((text) => inside(picture.boxOf(id, shown), text)).map(({ text }) => text).join(" ")])),
@@ -79,6 +108,19 @@ export function look(width, height, t_ns) {
     linksDown: links.paths().some(({ form }) => form === "arc,fill,stroke"),
     logRows: picture.area ? picture.logs.length : 0,
   };
+}
+
+/** Takes one picture through `steps`, [[width, height, t_ns]], and returns those after which its links or nodes differ from a new one's. */
+export function leftovers(steps) {
+  const kept = newPicture(...steps[0]);
+  return steps.filter(([width, height, t_ns]) => {
+    kept.resize(width, height);
+    const [before, fresh] = [kept, newPicture(width, height)].map((picture) => {
+      picture.draw(viewAt(t_ns));
+      return picture.canvases.slice(0, 2).map((canvas) => readable(canvas, width, height).getImageData(0, 0, width, height).data);
+    });
+    return before.some((layer, nth) => layer.some((value, at) => at % 4 === 3 && Math.abs(value - fresh[nth][at]) > 40));
+  });
 }
 
 /** The ids of the reads that the picture would mark as stale. */

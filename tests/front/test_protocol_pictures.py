@@ -89,6 +89,7 @@ def test_picture_names_the_fault_and_explains_its_marks(page, site, key):
             seen, where = probe.look(size, at_s), (size, at_s)
             assert unexplained_abbreviations(seen["texts"], seen["legend"]) == [], where
             assert seen["covered"] == [] and seen["colliding"] == [], where
+            assert (seen["offWire"], seen["overlapping"]) == (0, 0), where
             assert seen["unexplained"] == [], (where, seen["legend"])
             assert not seen["linksDown"] or any(line.startswith("link down") for line in seen["legend"]), where
             if size == DESK:
@@ -107,6 +108,19 @@ def test_text_stays_readable_under_random_faults(page, site, system, config):
     for size, at_s in zip(SIZES * 2, (0, 0.35, 0.55, 0.6, 0.87, 1, 1.25, 1.5), strict=True):
         seen = probe.look(size, at_s)
         assert (seen["covered"], seen["colliding"], seen["unexplained"]) == ([], [], []), (size, at_s)
+        assert (seen["offWire"], seen["overlapping"]) == (0, 0), (size, at_s)
+    seeks = [[*size, at_ms * 1_000_000] for size in (DESK, SIZES[-1]) for at_ms in (1400, 350, 870, 0)]
+    assert probe.call("leftovers", seeks) == []
+
+
+@pytest.mark.parametrize("key", ["raft-stale-read", "multi-paxos-isolated-leader"])
+def test_log_of_a_deposed_leader_does_not_look_like_the_leaders(page, site, key):
+    probe = Probe(page, site, key)
+    for size in SIZES:
+        seen = probe.look(size, MOMENTS[key][0])
+        [deposed] = [node for node, words in MOMENTS[key][1].items() if words == "old leader"]
+        assert seen["badges"][deposed] == "failedSoft" and list(seen["badges"].values()).count("accent") == 1, size
+        assert "leader" in seen["legend"] and any("old leader" in line for line in seen["legend"]), size
 
 
 def test_legend_and_cards_show_nothing_from_after_the_cursor(page, site):

@@ -1,8 +1,10 @@
 // The ways between nodes: a line from box to box that bends around the boxes between; each direction on its own side.
 
-const STEPS = 24;
+/** The number of straight pieces of a way. */
+export const STEPS = 24;
 const CLEAR = 7;
-const SIDE = 4.5;
+/** How many px to the right of its way a message usually travels. */
+export const SIDE = 4.5;
 const BENDS = [0, 0.14, -0.14, 0.28, -0.28, 0.42, -0.42];
 
 /** The way from `boxes[a]` to `boxes[b]`, a < b: {a, b, points: Float32Array of STEPS + 1 points (x, y), from border

@@ -18,7 +18,7 @@ const MARKS = {
   queued: [() => t("queued message"), (context, x, y, theme) => waiting(context, x, y, 5.5, theme.ink3)],
   delivered: [() => t("faded: delivered")],
   timer: [() => t("next timeout"), (context, x, y, theme) => timerRing(context, x, y, 5, 0.65, theme)],
-  cut: [() => t("link down"), (context, x, y, theme) => cutChip(context, x, y, 6, theme)],
+  cut: [() => t("link down"), drawCutSample],
   one_way: [() => t("link down one way"), (context, x, y, theme) => oneWayChip(context, x, y, 6.5, 0, theme)],
   altered: [() => t("slow or lossy link"), (context, x, y, theme) => drawWire(context, [x - 6, y, x + 6, y], theme.unknown, 1.5)],
   disk: [() => t("on disk"), (context, x, y, theme) => drum(context, x, y, true, theme)],
@@ -31,6 +31,11 @@ const MARKS = {
   slow_disk: [() => t("slow disk"), badge("slow_disk")],
   skewed: [() => t("clock skew"), badge("skewed")],
 };
+
+function drawCutSample(context, x, y, theme) {
+  drawWire(context, [x - 10, y, x + 10, y], theme.failed, 1, [3, 2]);
+  cutChip(context, x, y, 5.5, theme);
+}
 
 /** The entry of a shared mark, by its key in MARKS. */
 export function markEntry(key) {

@@ -9,6 +9,7 @@ import { hueOf } from "../trace/hue.js";
 import { cross, hatch } from "./badge.js";
 import { statusOf } from "./fields.js";
 import { hueColour } from "./hue.js";
+import { isGone } from "./node.js";
 import { shortId, valueText } from "./value.js";
 import { plainWord } from "./field_labels.js";
 import { hueEntry, shortNameEntry, swatch } from "./legend_entries.js";
@@ -16,10 +17,10 @@ import { hueEntry, shortNameEntry, swatch } from "./legend_entries.js";
 const TWO_LINES = 32; // minimum row height in px for both the term and the command
 
 /** Draws `logs` (trace/logs.js) into `area`. `columns`: from `placed` in layouts/logs.js; `hues`: see marks/fields.js; `marked`:
- *  ids of highlighted nodes; `painted`: an initially empty Map that caches what is on the canvas, because drawing text is slow;
- *  `valueWords`: a written value in words. Returns the legend entries of what is shown. */
-export function drawLogs(context, area, logs, columns, { hues, marked, painted, valueWords }, theme) {
-  const view = { area, columns: columns.map((column) => ({ ...column, differs: column.index !== undefined && differAt(logs, column.index) })), hues, theme, painted, valueWords };
+ *  ids of highlighted nodes; `faulty`: ids of leaders that are deposed or otherwise at fault; `painted`: an initially empty Map that caches
+ *  what is on the canvas, because drawing text is slow; `valueWords`: a written value in words. Returns the legend entries of what is shown. */
+export function drawLogs(context, area, logs, columns, { hues, marked, faulty = [], painted, valueWords }, theme) {
+  const view = { area, columns: columns.map((column) => ({ ...column, differs: column.index !== undefined && differAt(logs, column.index) })), hues, theme, faulty, painted, valueWords };
   if (isNew(painted, "columns", [logs.length, ...columns.map(({ x }) => x)])) {
     painted.clear();
     isNew(painted, "columns", [logs.length, ...columns.map(({ x }) => x)]);
@@ -56,9 +57,10 @@ function drawLog(context, log, nth, marked, view) {
   const y = area.y + area.head + nth * area.row;
   const gone = isGone(node);
   const leads = !gone && Boolean(statusOf(node.fields, hues)?.leads);
-  if (isNew(painted, `name ${nth}`, [node.id, gone, leads, marked])) {
+  const faulty = view.faulty.includes(node.id);
+  if (isNew(painted, `name ${nth}`, [node.id, gone, leads, faulty, marked])) {
     cleared(context, area.x - 4, y, area.label + 2, area.row);
-    painted.set(`short ${nth}`, drawName(context, y, node, { gone, leads, marked }, view));
+    painted.set(`short ${nth}`, drawName(context, y, node, { gone, leads, faulty, marked }, view));
   }
   context.globalAlpha = gone ? 0.6 : 1;
   context.lineCap = "butt"; // cross() leaves round caps
@@ -94,10 +96,6 @@ function drawDiffering(context, { x, y, width, height }, theme) {
   context.fillRect(x, y, width - 1, height);
 }
 
-function isGone({ state }) {
-  return state === "down" || state === "removed";
-}
-
 /** A column header: the index, marked if entries differ, or the number of elided entries. */
 function drawHead(context, { index, from, until, differs }, box, { theme }) {
   const { x, y, width, height } = box;
@@ -110,15 +108,16 @@ function drawHead(context, { index, from, until, differs }, box, { theme }) {
   context.fillText(text.find((option) => textWidth(context, option) <= width - 2) ?? text.at(-1), x + width / 2, y + height / 2);
 }
 
-/** The node's name; a leader's name is highlighted. Returns whether it was abbreviated. */
-function drawName(context, y, node, { gone, leads, marked }, { area, theme }) {
+/** The node's name; a leader's is on a badge, which is hollow and red if it is `faulty`. Returns whether it was abbreviated. */
+function drawName(context, y, node, { gone, leads, faulty, marked }, { area, theme }) {
   const { x, row, label } = area;
   const size = Math.max(11, Math.min(17, row * 0.45));
   const box = [x, y + 2, label - 6, row - 4];
   if (leads) {
     roundRect(context, ...box, 5);
-    context.fillStyle = theme.accent;
+    context.fillStyle = faulty ? theme.failedSoft : theme.accent;
     context.fill();
+    if (faulty) Object.assign(context, { strokeStyle: theme.failed, lineWidth: 1.5 }).stroke();
   }
   if (marked) {
     roundRect(context, ...box, 5);
@@ -130,7 +129,7 @@ function drawName(context, y, node, { gone, leads, marked }, { area, theme }) {
   if (gone) cross(context, x + 4 + size * 0.3, y + row / 2, size * 0.3, theme.ink2);
   context.font = `${leads ? 700 : 600} ${size}px ${theme.font}`;
   context.textAlign = "left";
-  context.fillStyle = leads ? theme.ground : gone ? theme.ink2 : theme.ink;
+  context.fillStyle = faulty ? theme.failed : leads ? theme.ground : gone ? theme.ink2 : theme.ink;
   const room = x + label - 8 - from;
   const short = textWidth(context, node.id) > room;
   context.fillText(short ? fitText(context, shortId(node.id), room) : node.id, from, y + row / 2 + 0.5);

@@ -2,17 +2,21 @@
 
 import { cutChip, alteration, drawWire, oneWayChip, pill, pillBox } from "../marks/wire.js";
 import { boxAt } from "../layouts/roles.js";
-import { along, crosses, distance, way } from "../layouts/ways.js";
+import { SIDE, along, crosses, distance, way } from "../layouts/ways.js";
 
 const DRAWN_AT_MOST = 420;
 const CAREFUL_UP_TO = 24;
 const WAYS_AT_MOST = 20_000;
 const PLACES = 65536;
+const MUTED_ALPHA = 0.4;
 /** Where on a cut link its chip may stand, the best place first. */
 const CHIP_AT = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
 const LABEL_AT = [0.34, ...CHIP_AT];
 
 export class Wires {
+  /** How many px to the right of its link a message travels. */
+  aside = SIDE;
+
   /** `boxes` of `nodes`, in order, on an `area` of [width, height]; `talk`: see trace/talk.js.
    *  quiet: links are drawn only where something is the matter with them, and their ways are straight. */
   constructor(boxes, nodes, talk, area, { quiet = false } = {}) {
@@ -33,13 +37,18 @@ export class Wires {
     const [low, high] = a < b ? [a, b] : [b, a];
     const key = low * PLACES + high;
     if (this.ways.size >= WAYS_AT_MOST) this.ways.clear();
-    if (!this.ways.has(key)) this.ways.set(key, way(this.boxes, low, high, !this.quiet && this.boxes.length <= CAREFUL_UP_TO ? this.area : null));
+    if (!this.ways.has(key)) this.ways.set(key, this.findWay(low, high));
     return this.ways.get(key);
+  }
+
+  /** Computes the way between the places `a` < `b`, which `between` caches. */
+  findWay(a, b) {
+    return way(this.boxes, a, b, !this.quiet && this.boxes.length <= CAREFUL_UP_TO ? this.area : null);
   }
 
   /** Write the point at `share` of the way from place `a` to place `b` into `out`. */
   point(a, b, share, out) {
-    return along(this.between(a, b), share, a > b, out);
+    return along(this.between(a, b), share, a > b, out, this.aside);
   }
 
   /** All links between nodes whose roles talk with each other; empty where they would be a tangle. */
@@ -68,19 +77,25 @@ export class Wires {
   }
 
   /** Draw everything: `cut` and `links` as a frame gives them, `marked`: "a->b" of links to be pointed out.
-   *  `omitsCut(a, b)`: whether to leave out a broken link between two places; `colourOf(a, b)`: the colour of a working one. */
-  draw(context, { index, cut, links }, marked, theme, { omitsCut = () => false, colourOf = () => theme.line } = {}) {
+   *  `mutesCut(a, b)`: whether a broken link between two places is faint and has no chip; `colour`: that of a working link. */
+  draw(context, { index, cut, links }, marked, theme, { mutesCut = () => false, colour = theme.line } = {}) {
     const cuts = this.#cuts(index, cut);
     Object.assign(this, { labels: [], marks: new Set() });
     const pale = this.all().length > 60;
     for (const one of this.quiet ? [] : this.all()) {
       if (cuts.has(one.a * PLACES + one.b)) continue;
       context.globalAlpha = pale ? 0.55 : 1;
-      drawWire(context, one.points, colourOf(one.a, one.b));
+      drawWire(context, one.points, colour);
+    }
+    for (const [key, { one }] of cuts) {
+      const muted = mutesCut(one.a, one.b);
+      context.globalAlpha = muted ? MUTED_ALPHA : 1;
+      drawWire(context, one.points, theme.failed, 1, [4, 5]);
+      if (!muted) continue;
+      cuts.delete(key);
+      this.marks.add("cut");
     }
     context.globalAlpha = 1;
-    for (const [key, { one: { a, b } }] of cuts) if (omitsCut(a, b)) cuts.delete(key);
-    for (const { one } of cuts.values()) drawWire(context, one.points, theme.failed, 1, [4, 5]);
     for (const name of marked) this.#mark(context, name, index, theme);
     for (const { one, there, back } of cuts.values()) this.#chip(context, one, there, back, cuts.size, theme);
     for (const link of links) this.#label(context, link, index, theme);

@@ -25,6 +25,11 @@ export class Picture extends Cards {
     return stringText(value);
   }
 
+  /** The ids of the nodes that claim to be leader but must not look like a healthy one. */
+  faultyLeaders() {
+    return [];
+  }
+
   /** Omits the logs from the cards when they are shown below. */
   cardsOf(nodes) {
     const { logs = {}, cards = {} } = this.system;
@@ -41,15 +46,16 @@ export class Picture extends Cards {
 
   #drawLogs(shown, { selection, nodes = [], hovered }) {
     const marked = [selection, hovered, ...nodes].filter(Boolean);
+    const faulty = this.faultyLeaders();
     const logs = logsOf(shown.nodes, this.system);
     const held = logs.flatMap(({ list, votes, compacted }) => [list, votes, compacted]);
-    const cacheKey = [...held, marked.join(), ...logs.flatMap(({ node, committed, stored }) => [committed, stored.list, stored.votes, node.state, node.hue, this.#statusOf(node)])];
+    const cacheKey = [...held, marked.join(), faulty.join(), ...logs.flatMap(({ node, committed, stored }) => [committed, stored.list, stored.votes, node.state, node.hue, this.#statusOf(node)])];
     if (same(this.cacheKey, cacheKey)) return;
     if (!this.extent || !same(this.cacheKey.slice(0, held.length), held)) this.extent = extentOf(logs);
     this.cacheKey = cacheKey;
     this.logs = logs;
     this.columns = placed(columnsOf(this.extent, this.area.fitting), this.area);
-    const options = { hues: this.huesOf(shown), marked, painted: this.cells, valueWords: (value) => this.valueWords(value) };
+    const options = { hues: this.huesOf(shown), marked, faulty, painted: this.cells, valueWords: (value) => this.valueWords(value) };
     this.logEntries = drawLogs(this.contexts[1], this.area, logs, this.columns, options, this.theme);
   }
 

@@ -15,6 +15,10 @@ const TITLED_UP_TO = 8; // with more messages, only one of each kind is labelled
 const TEXT_FROM_PX = 24; // a narrower node has no text
 const CLEAR_PX = 7;
 const BACK_OFF = { px: 2, steps: 20 };
+/** A symbol keeps `apart` times its size from others, and moves at most `steps` times `px` along its link for that. */
+const SPACING = { apart: 2.4, px: 3, steps: 16 };
+/** Symbols that keep their place where there is no room for all come first. */
+const PRECEDENCE = [LOOK.DEAD, LOOK.WAITING, LOOK.FLYING, LOOK.TRAIL];
 const OUTSIDE_PX = 46;
 const QUEUE_PX = 13;
 const TRAIL_ALPHA = 0.5;
@@ -24,10 +28,14 @@ export class Couriers {
     this.buffer = messageBuffer();
     this.x = new Float32Array(this.buffer.capacity);
     this.y = new Float32Array(this.buffer.capacity);
+    /** The share of its link at which each message is drawn. */
+    this.share = new Float32Array(this.buffer.capacity);
     /** Only about every n-th message is drawn. */
     this.every = 1;
     /** True where nodes are so small that symbols would cover them. */
     this.tiny = false;
+    /** True where symbols must not overlap. */
+    this.spaced = false;
     /** True where nothing else is on the canvas of the messages. */
     this.alone = false;
     /** Boxes with text, other than nodes, that messages pass behind. */
@@ -48,6 +56,7 @@ export class Couriers {
     while (count() < dots_at_most * 0.4 && this.every > 1) this.every /= 2; // at once: a paused picture has no next frame
     if (this.buffer.count > dots_at_most) this.every *= 2;
     const queues = new Map();
+    this.wires = wires;
     for (let at = 0; at < this.buffer.count; at += 1) this.#put(at, wires, boxes, queues);
   }
 
@@ -66,18 +75,21 @@ export class Couriers {
     let share = progress[at];
     if (look[at] === LOOK.WAITING) share -= this.#queued(from, to, wires, queues);
     wires.point(from, to, share, this.point);
-    if (!this.tiny && this.buffer.count <= SHAPED_UP_TO) this.#backOff(from, to, share, wires, boxes);
+    if (!this.tiny && this.buffer.count <= SHAPED_UP_TO) share = this.#backOff(from, to, share, wires, boxes);
+    this.share[at] = share;
     [this.x[at], this.y[at]] = this.point;
   }
 
-  /** Moves `this.point` along its link until it is clear of the node at the nearer end. */
+  /** Moves `this.point` along its link until it is clear of the node at the nearer end, and returns its new share. */
   #backOff(from, to, share, wires, boxes) {
     const box = boxes[share < 0.5 ? from : to];
-    const { points } = wires.between(from, to);
-    const step = BACK_OFF.px / (Math.hypot(points.at(-2) - points[0], points.at(-1) - points[1]) || 1);
+    const step = BACK_OFF.px / spanOf(wires.between(from, to));
+    let moved = share;
     for (let steps = 1; steps <= BACK_OFF.steps && steps * step < Math.abs(share - 0.5) && near(box, ...this.point, CLEAR_PX); steps += 1) {
-      wires.point(from, to, share + Math.sign(0.5 - share) * steps * step, this.point);
+      moved = share + Math.sign(0.5 - share) * steps * step;
+      wires.point(from, to, moved, this.point);
     }
+    return moved;
   }
 
   /** Those that wait stand behind each other: how much of its way the next one stays back. */
@@ -85,9 +97,7 @@ export class Couriers {
     const key = from * 65536 + to;
     const place = queues.get(key) ?? 0;
     queues.set(key, place + 1);
-    const { points } = wires.between(from, to);
-    const length = Math.hypot(points.at(-2) - points[0], points.at(-1) - points[1]) || 1;
-    return Math.min(0.8, (place * QUEUE_PX) / length);
+    return Math.min(0.8, (place * QUEUE_PX) / spanOf(wires.between(from, to)));
   }
 
   /** Gives shapes to as many of `kinds` (those used so far, in order) as the legend has room for, and returns the legend's entries,
@@ -120,10 +130,9 @@ export class Couriers {
     const scale = boxes[0]?.scale ?? 1;
     const size = shaped ? (count > LARGE_UP_TO || width < 520 ? 5 : width < 900 ? 6 : 7.5) : scale * (this.tiny || count > 500 ? 2.6 : 3.6);
     const covered = [...boxes.filter((box) => box.width >= TEXT_FROM_PX), ...this.obstacles];
-    for (let at = 0; at < count; at += 1) {
-      const [x, y] = [this.x[at], this.y[at]];
-      this.visible[at] = !Number.isNaN(x) && y + size < this.bottom && !covered.some((box) => near(box, x, y, Math.max(4, size - 1)));
-    }
+    const isOpen = (x, y) => y + size < this.bottom && !covered.some((box) => near(box, x, y, Math.max(4, size - 1)));
+    for (let at = 0; at < count; at += 1) this.visible[at] = !Number.isNaN(this.x[at]) && isOpen(this.x[at], this.y[at]);
+    if (shaped && this.spaced) this.#space(size * SPACING.apart, message, isOpen);
     const sprayed = this.alone && !shaped && worthSpraying(context, count);
     if (sprayed) this.#sprayPlain(context, size, theme);
     const left = (at) => this.visible[at] && (!sprayed || !this.#isPlain(at));
@@ -132,6 +141,37 @@ export class Couriers {
     context.globalAlpha = 1;
     if (shaped && count <= LARGE_UP_TO) this.#titles(context, store, size, width, [...boxes, ...this.obstacles], theme);
     if (message !== undefined && message !== null) this.#ring(context, message, size, theme);
+  }
+
+  /** Moves symbols along their links until they are `apart` px from each other, and hides those for which there is no room.
+   *  The `selected` message stays in place. */
+  #space(apart, selected, isOpen) {
+    const { count, id, look } = this.buffer;
+    const rank = (at) => (id[at] === selected ? -1 : PRECEDENCE.indexOf(look[at]));
+    const order = Array.from({ length: count }, (_, at) => at).filter((at) => this.visible[at]).sort((a, b) => rank(a) - rank(b) || id[a] - id[b]);
+    const placed = [];
+    const isFree = (x, y) => !placed.some((other) => Math.abs(this.x[other] - x) < apart && Math.abs(this.y[other] - y) < apart);
+    for (const at of order) {
+      this.visible[at] = isFree(this.x[at], this.y[at]) || this.#slide(at, (x, y) => isFree(x, y) && isOpen(x, y));
+      if (this.visible[at]) placed.push(at);
+      else this.x[at] = NaN;
+    }
+  }
+
+  /** Moves a message to the nearest point of its link that `fits`, and returns whether there is one. It stays on its side of the middle,
+   *  where a broken link ends. */
+  #slide(at, fits) {
+    const [from, to, share] = [this.buffer.src[at], this.buffer.dst[at], this.share[at]];
+    if (from === OUTSIDE) return false;
+    const step = SPACING.px / spanOf(this.wires.between(from, to));
+    const [least, most] = share <= 0.5 ? [0, 0.5] : [0.5, 1];
+    for (let nth = 2; nth < 2 * (SPACING.steps + 1); nth += 1) {
+      const moved = share + (nth % 2 ? step : -step) * (nth >> 1);
+      if (moved < least || moved > most || !fits(...this.wires.point(from, to, moved, this.point))) continue;
+      [this.x[at], this.y[at]] = this.point;
+      return true;
+    }
+    return false;
   }
 
   /** Whether a message is a grey dot. */
@@ -211,6 +251,11 @@ export class Couriers {
     }
     return found;
   }
+}
+
+/** The distance between the ends of a link, at least 1 px. */
+function spanOf({ points }) {
+  return Math.hypot(points.at(-2) - points[0], points.at(-1) - points[1]) || 1;
 }
 
 function titleOf({ system }, kind) {

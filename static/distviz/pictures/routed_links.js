@@ -1,28 +1,19 @@
 // Links that follow the wiring of a picture instead of straight lines, so that messages never cross text.
 
-import { along } from "../layouts/ways.js";
+import { STEPS } from "../layouts/ways.js";
 import { Wires } from "./link_layer.js";
-
-const STEPS = 24; // as in layouts/ways.js
-const CACHED_AT_MOST = 20_000;
 
 /** `route(a, b)` returns the corners [[x, y], ...] of the path between the nodes a < b. A link is drawn only if it has a fault. */
 export class RoutedLinks extends Wires {
+  aside = 0;
+
   constructor(route, boxes, nodes, talk, area) {
     super(boxes, nodes, talk, area, { quiet: true });
     this.route = route;
   }
 
-  between(a, b) {
-    const [low, high] = a < b ? [a, b] : [b, a];
-    const key = `${low}/${high}`;
-    if (this.ways.size >= CACHED_AT_MOST) this.ways.clear();
-    if (!this.ways.has(key)) this.ways.set(key, { a: low, b: high, points: pointsAlong(this.route(low, high)) });
-    return this.ways.get(key);
-  }
-
-  point(a, b, share, out) {
-    return along(this.between(a, b), share, a > b, out, 0);
+  findWay(a, b) {
+    return { a, b, points: pointsAlong(this.route(a, b)) };
   }
 }
 

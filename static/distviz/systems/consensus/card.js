@@ -21,6 +21,7 @@ export function timerSpot({ x, y, width, height, font = LEAST_FONT }) {
 }
 
 /** Draws `card` = {status: like a line's text, obvious: whether the status may be left out for lack of room, tone: "bad" | "warn" | "good" | undefined, leads,
+ *  fault: the legend's words for the tone, by default those of the first line in that tone,
  *  timed: whether it has a timer ring, lines: [{text: a string, or several from long to short, tone, strong, hue}], most important first}.
  *  `view`: see marks/node.js, with the node's `shortName`.
  *  Returns {short: whether the name was abbreviated, worded: whether there was room for the status, complete: and for all lines,

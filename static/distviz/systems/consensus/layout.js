@@ -1,6 +1,6 @@
 // The layout of a protocol: tiers of cards, as columns or as rows, whichever allows the larger text.
 
-import { way } from "../../layouts/ways.js";
+import { STEPS, way } from "../../layouts/ways.js";
 
 /** The height of a line of text and the vertical padding of a card, in font sizes. */
 export const LINE = 1.32;
@@ -8,7 +8,6 @@ export const PADDING = 0.9;
 const FONT = { least: 11, most: 20, minor: 0.8 };
 const LEAST = { width: 26, height: 18 };
 const APART = 10;
-const POINTS = 25;
 
 /** Places `tiers`: [{places: of its nodes, width: of a card in font sizes, lines: of text in a card, minor: drawn smaller, peers: whether
  *  its nodes talk to each other, which only the last tier has room for}]. `prefer`: "rows" or "columns".
@@ -70,9 +69,9 @@ export function tierWay({ boxes, rows, arcs }, a, b, area) {
   const reach = area[rows ? 0 : 1];
   const [start, end] = [port(from, to, rows, reach), port(to, from, rows, reach)];
   const depth = peers ? (arcs - 4) * (0.35 + 0.65 * Math.min(1, Math.abs(end[1] - start[1]) / (0.7 * reach))) : 0;
-  const points = new Float32Array(2 * POINTS);
-  for (let nth = 0; nth < POINTS; nth += 1) {
-    const share = nth / (POINTS - 1);
+  const points = new Float32Array(2 * (STEPS + 1));
+  for (let nth = 0; nth <= STEPS; nth += 1) {
+    const share = nth / STEPS;
     const point = [start[0] + (end[0] - start[0]) * share + depth * Math.sin(Math.PI * share) ** 0.8, start[1] + (end[1] - start[1]) * share];
     points.set(rows ? point.reverse() : point, 2 * nth);
   }

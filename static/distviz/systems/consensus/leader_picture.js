@@ -7,6 +7,7 @@ import { firstGap, logsOf } from "../../trace/logs.js";
 import { clientCards } from "./clients.js";
 import { ProtocolPicture } from "./picture.js";
 import { reachable } from "./quorum.js";
+import { leadersOf } from "./status.js";
 
 /** A follower is a few entries behind whenever there are writes. */
 const BEHIND_FROM = 8;
@@ -28,7 +29,7 @@ export function leaderPicture(protocol) {
     describe({ nodes, cut, t_ns }, { store }) {
       const client = clientCards(store, t_ns, (value) => this.valueWords(value));
       const servers = nodes.filter(({ role }) => role === "server");
-      const leaders = servers.filter((node) => !isGone(node) && protocol.leads(node.fields)).sort((a, b) => protocol.round(b.fields) - protocol.round(a.fields));
+      const leaders = leadersOf(servers, protocol);
       const voters = protocol.voters(servers, leaders[0]);
       const newest = Math.max(0, ...servers.filter((node) => !isGone(node)).map(({ fields }) => protocol.applied(fields)));
       const facts = { cut, leaders, voters, newest, logs: logsOf(servers, this.system) };
@@ -44,13 +45,16 @@ function serverCard(node, protocol, { cut, leaders, voters, newest, logs }) {
   const behind = lag >= BEHIND_FROM && { text: [tn("{count} entry behind", "{count} entries behind", lag, { count: number(lag) }), t("{count} behind", { count: number(lag) })], tone: "warn", strong: true };
   if (isGone(node)) return { lines: [protocol.leads(fields) && { text: [t("was the leader"), t("was leader")] }, behind].filter(Boolean) };
   const leads = leaders.includes(node);
-  const superseded = leads && protocol.round(fields) < protocol.round(leaders[0].fields);
-  const reached = { count: number(reachable(node, voters, cut).length), all: number(voters.length) };
+  const superseded = leads && protocol.compare(fields, leaders[0].fields) < 0;
+  const rival = leads && leaders.find((other) => other !== node && protocol.compare(fields, other.fields) === 0);
+  const reachableCount = reachable(node, voters, cut).length;
+  const reached = { count: number(reachableCount), all: number(voters.length) };
   const votes = protocol.votes(fields);
-  const stuck = (leads || votes !== null) && reachable(node, voters, cut).length <= voters.length >> 1;
+  const stuck = (leads || votes !== null) && reachableCount <= voters.length >> 1;
   const gap = firstGap(log);
   const lines = [
     protocol.roundLine(fields, node.hue),
+    rival && { text: [t("split brain with {node}", { node: rival.id }), t("split brain")], tone: "bad", strong: true },
     stuck && { text: [t("no quorum: reaches {count} of {all}", reached), t("no quorum")], tone: "bad", strong: true },
     votes !== null && { text: [t("votes: {count} of {all}", { ...reached, count: number(votes) }), t("{done} of {all}", { ...reached, done: number(votes) })], strong: true },
     gap && { text: [t("entry {index} is missing", { index: gap }), t("gap at {index}", { index: gap })], tone: "warn", strong: true },
@@ -59,5 +63,7 @@ function serverCard(node, protocol, { cut, leaders, voters, newest, logs }) {
     leaders.length > 0 && !stuck && !behind && !gap && { text: [t("applied up to entry {index}", { index: protocol.applied(fields) }), t("applied: {index}", { index: protocol.applied(fields) })] },
   ];
   const status = superseded ? t("old leader") : leads ? t("leader") : voters.includes(node) ? protocol.status(fields) : t("not a member");
-  return { status, obvious: status === t("follower"), leads, timed: !leads, tone: stuck || superseded ? "bad" : behind || gap || votes !== null ? "warn" : undefined, lines: lines.filter(Boolean) };
+  const tone = stuck || superseded || rival ? "bad" : behind || gap || votes !== null ? "warn" : undefined;
+  const fault = superseded || (votes !== null && !stuck) ? status : "";
+  return { status, fault, obvious: status === t("follower"), leads, timed: !leads, tone, lines: lines.filter(Boolean) };
 }

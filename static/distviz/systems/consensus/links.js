@@ -5,16 +5,15 @@ import { tierWay } from "./layout.js";
 
 /** Links that follow the tiers of a `plan` (see layout.js). */
 export class TierWires extends Wires {
+  aside = 0;
+
   constructor(plan, ...more) {
     super(plan.boxes, ...more);
     this.plan = plan;
   }
 
-  between(a, b) {
-    const [low, high] = a < b ? [a, b] : [b, a];
-    const key = `${low}/${high}`;
-    if (!this.ways.has(key)) this.ways.set(key, tierWay(this.plan, low, high, this.area));
-    return this.ways.get(key);
+  findWay(a, b) {
+    return tierWay(this.plan, a, b, this.area);
   }
 }
 

@@ -23,6 +23,11 @@ export class ProtocolPicture extends Logs {
   /** "rows" or "columns": the orientation of the tiers, unless the other one fits much better. */
   prefer = "rows";
 
+  constructor(canvases) {
+    super(canvases);
+    this.couriers.spaced = true;
+  }
+
   /** [{roles, width, lines, minor, peers}]; see layout.js. Nodes of other roles join the first tier. */
   tiers() {
     return [];
@@ -61,10 +66,14 @@ export class ProtocolPicture extends Logs {
     const wiped = this.actions.findLast(({ kind, target }) => kind === "restart_wiped" && target === node.id);
     const lines = [...card.lines];
     if (wiped) lines.unshift({ text: [t("lost its disk at {time}", { time: moment(wiped.at_ns, duration_ns) }), t("lost its disk")], tone: "bad", strong: true });
-    if (isGone(node)) return { status: condition(node, ills), tone: node.state === "down" ? "bad" : undefined, lines };
+    if (isGone(node)) return { status: condition(node, ills), fault: condition(node, ills), tone: node.state === "down" ? "bad" : undefined, lines };
     if (ills.length) lines.unshift({ text: condition(node, ills), tone: "warn", strong: true });
     if (this.isolated.has(node.id) && !this.minor[place]) lines.push({ text: [t("cut off by the partition"), t("cut off")], tone: "bad" });
-    return { ...card, lines, tone: wiped ? "bad" : card.tone ?? (ills.length ? "warn" : undefined) };
+    return wiped ? { ...card, lines, tone: "bad", fault: t("lost its disk") } : { ...card, lines, tone: card.tone ?? (ills.length ? "warn" : undefined) };
+  }
+
+  faultyLeaders() {
+    return this.nodes.filter((_, place) => isFaultyLeader(this.described[place])).map(({ id }) => id);
   }
 
   /** A written value as the picture shows it: "A452" for client-0's generated "0.452", and a value that a user gave as it is. */
@@ -86,7 +95,7 @@ export class ProtocolPicture extends Logs {
     const { short, worded } = (this.fitted[place] = drawCard(context, box, card, { ...view, shortName: this.shortNames[place] }, this.theme));
     this.nodeEntries[place] = [
       short && shortNameEntry(view.node, this.shortNames[place]), ...(worded ? [] : view.ills.map(markEntry)),
-      !worded && card.leads && { key: "leader", words: t("leader"), draw: swatch((theme) => theme.accent) },
+      (!worded || this.area) && card.leads && !isFaultyLeader(card) && { key: "leader", words: t("leader"), draw: swatch((theme) => theme.accent) },
     ];
   }
 
@@ -101,10 +110,10 @@ export class ProtocolPicture extends Logs {
     ];
   }
 
-  /** Says what a tone stands for on the cards that are too small to say it themselves. */
+  /** Says what a tone stands for on the cards that are too small to say it themselves, and on the badges of the logs. */
   #toneEntry(tone) {
-    const silent = this.described.filter((card, place) => card.tone === tone && !this.fitted[place].worded);
-    const words = new Set(silent.map(({ status, lines }) => [status || (lines.find((line) => line.tone === tone) ?? lines[0]).text].flat().at(-1)));
+    const silent = this.described.filter((card, place) => card.tone === tone && (!this.fitted[place].worded || (this.area && isFaultyLeader(card))));
+    const words = new Set(silent.map(({ fault, status, lines }) => [fault || lines.find((line) => line.tone === tone)?.text || status || lines[0].text].flat().at(-1)));
     const colour = (nth) => (theme) => toneColours(tone, theme)[nth];
     return words.size > 0 && { key: tone, words: [...words].slice(0, TONE_WORDS).join(t(", ")), draw: swatch(colour(1), colour(0)) };
   }
@@ -113,12 +122,11 @@ export class ProtocolPicture extends Logs {
     return this.described.some(({ lines }) => lines.some(({ hue }) => hue >= 0));
   }
 
-  /** A client's broken links are left out where its outline shows the partition: they would hide those between the servers. */
+  /** A client's broken links are faint where its outline shows the partition: they would hide those between the servers. */
   drawUnder(context, shown, marked) {
     const { theme, isolated, minor } = this;
     const explained = (a, b) => (minor[a] || minor[b]) && isolated.has(shown.nodes[a].id) !== isolated.has(shown.nodes[b].id);
-    const colourOf = (a, b) => (minor[a] || minor[b] ? theme.line : theme.line2);
-    this.wires.draw(context, shown, marked, theme, { omitsCut: explained, colourOf });
+    this.wires.draw(context, shown, marked, theme, { mutesCut: explained, colour: theme.line2 });
     for (const id of isolated) {
       const { x, y, width, height } = this.boxes[shown.index.get(id)];
       const out = width < 26 ? 1 : HALO;
@@ -152,6 +160,10 @@ export class ProtocolPicture extends Logs {
     if (this.fitted[place].complete && !this.fitted[place].short) return "";
     return words.length ? t("{what}: {value}", { what: hit.node, value: words.join(t("; ")) }) : hit.node;
   }
+}
+
+function isFaultyLeader({ leads, tone }) {
+  return Boolean(leads) && tone === "bad";
 }
 
 /** "A" for client-0, "B" for client-1, and "AA" after "Z". Counters of different clients have no order, and may be equal. */

@@ -3,19 +3,26 @@
 import { listed, number } from "../../lib/format.js";
 import { DEGRADED, HEALTHY, OUTAGE, finding } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
+import { isGone } from "../../marks/node.js";
 import { noQuorum, reachable } from "./quorum.js";
 
 /** The number of terms or ballots that may pass before the first leader is elected. */
 const FIRST_ROUNDS = 3;
 
-/** `findings` for stage/adapters.js. `protocol`: {leads(fields), round(fields): its term or ballot number, voters(servers, leader): the
+/** The servers that claim to be leader, that of the highest term or ballot first. */
+export function leadersOf(servers, protocol) {
+  return servers.filter((node) => !isGone(node) && protocol.leads(node.fields)).sort((a, b) => protocol.compare(b.fields, a.fields));
+}
+
+/** `findings` for stage/adapters.js. `protocol`: {leads(fields), round(fields): its term or ballot number, compare(fields, fields):
+ *  the order of two leaders' terms or ballots, voters(servers, leader): the
  *  members of the configuration, used(fields): whether its log shows that there has been a leader, numbered(id, round): a leader in
  *  words, contested(round): the finding that elections keep failing}. */
 export function leaderFindings(protocol) {
   return ({ frame: { nodes, cut }, service, faults }) => {
     const servers = nodes.filter(({ role }) => role === "server");
     const running = servers.filter(({ state }) => state === "up");
-    const leaders = servers.filter(({ state, fields }) => (state === "up" || state === "paused") && protocol.leads(fields)).sort((a, b) => protocol.round(b.fields) - protocol.round(a.fields));
+    const leaders = leadersOf(servers, protocol);
     const voters = protocol.voters(servers, leaders[0]);
     const needed = (voters.length >> 1) + 1;
     const able = leaders.filter((leader) => leader.state === "up" && reachable(leader, voters, cut).length >= needed);

@@ -8,6 +8,7 @@ import { leaderFindings } from "../consensus/status.js";
 const PROTOCOL = {
   leads: ({ phase }) => phase === "leading",
   round: ({ ballot }) => ballot?.number ?? 0,
+  compare: ({ ballot: a }, { ballot: b }) => a.number - b.number || (a.node > b.node) - (a.node < b.node),
   voters: (servers) => servers,
   used: ({ log = {}, accepted = {}, floor }) => floor > 0 || Object.keys(log).length + Object.keys(accepted).length > 0,
   numbered: (node, ballot) => t("{node} (ballot {ballot})", { node, ballot }),

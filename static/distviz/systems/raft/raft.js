@@ -16,6 +16,7 @@ function voters(servers, leader) {
 const PROTOCOL = {
   leads: ({ standing }) => standing === "leader",
   round: ({ term }) => term,
+  compare: (a, b) => a.term - b.term,
   voters,
   used: ({ log, snapshot }) => log?.length > 0 || snapshot?.last_index > 0,
   numbered: (node, term) => t("{node} (term {term})", { node, term }),

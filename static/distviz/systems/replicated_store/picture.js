@@ -70,7 +70,7 @@ function replicaCard(node, keys, primaries, words, chained) {
   ].filter(Boolean);
   const title = chained ? chainPosition(node) : leads && t("primary");
   const status = leads && node.state === "up" && !primaries.includes(node) ? t("lease expired") : title || divergence;
-  return { status, obvious: !leads && !title, leads, tone: rival ? "bad" : divergence ? "warn" : undefined, lines };
+  return { status, fault: rival ? "" : divergence, obvious: !leads && !title, leads, tone: rival ? "bad" : divergence ? "warn" : undefined, lines };
 }
 
 /** The end of the chain that a replica is in its own view; "" in the middle or outside. */

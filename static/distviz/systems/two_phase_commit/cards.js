@@ -64,10 +64,11 @@ export function participantCard(node, facts) {
     locks > 0 && !deadlock && { text: tn("holds {count} lock", "holds {count} locks", locks, { count: number(locks) }), tone: doubt?.blocked ? "bad" : undefined },
     ...waiting.slice(0, LISTED).map((txn) => waitLine(txn, fields, facts)), !conflict.length && !doubt?.overdue && lastOutcome(fields.decided, !locks),
   ].filter(Boolean);
-  if (conflict.length) return { status: t("inconsistent"), tone: "bad", lines };
-  if (doubt?.blocked) return { status: [t("blocked in doubt"), t("blocked")], tone: "bad", lines };
-  if (deadlock) return { status: t("deadlock"), tone: "bad", lines };
-  return { status: doubt ? t("in doubt") : "", tone: doubt?.overdue ? "warn" : undefined, lines };
+  const card = (status, tone) => ({ status, fault: status, tone, lines });
+  if (conflict.length) return card(t("inconsistent"), "bad");
+  if (doubt?.blocked) return card([t("blocked in doubt"), t("blocked")], "bad");
+  if (deadlock) return card(t("deadlock"), "bad");
+  return card(doubt ? t("in doubt") : "", doubt?.overdue ? "warn" : undefined);
 }
 
 function forcedWords(txn, decision) {
