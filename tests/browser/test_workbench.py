@@ -74,7 +74,7 @@ def test_a_stranger_draws_a_system_kills_the_cache_and_sizes_the_database(page):
     assert database["instances"] * database["cores"] > 400 * 0.012  # the offered load, in cores
     assert cured["summary"]["served"] and [action["target"] for action in cured["actions"]] == ["cache-0"]
     effect = page.get_by_role("group", name="Effect of the edit")
-    expect(effect).to_contain_text(re.compile(r"errors \d+\s% → 0(\.\d)?\s%cost per hour .* →"))
+    expect(effect).to_contain_text(re.compile(r"failed \d+\s% → 0(\.\d)?\s%cost per hour .* →"))
 
 
 def test_positions_names_and_unfinished_components_survive_a_reload_without_a_rerun(page):

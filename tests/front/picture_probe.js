@@ -36,7 +36,8 @@ export function faults(picture) {
   const cards = [...scene.cards.values()];
   const owned = (owner, marks) => marks.filter(Boolean).map(({ box }) => ({ owner, ...screen(box) }));
   const shapes = [
-    { owner: "the goodput panel", ...panel }, ...cards.flatMap((card) => owned(card.name, [card, ...card.panels])),
+    { owner: "the goodput panel", ...panel }, ...(picture.key ? [{ owner: "the key", ...picture.key.box }] : []),
+    ...cards.flatMap((card) => owned(card.name, [card, ...card.panels])),
     ...scene.links.flatMap(({ arrow, label, intruder }) => owned(`${arrow.source} -> ${arrow.target}`, [label, intruder])),
   ];
   const frames = [...shapes, ...cards.flatMap(({ badges }) => badges.map(screen))];

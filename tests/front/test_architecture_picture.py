@@ -64,6 +64,26 @@ def test_trouble_is_named_and_traffic_has_its_shape(page, site, key, at_s, texts
     assert texts <= set(written) and shapes <= set(drawn)
 
 
+def test_card_behind_an_open_breaker_gets_no_calls_and_its_dot_is_in_the_key(page, site):
+    link, card, written = evaluate(page, site, "architecture-circuit-breaker", """
+      const picture = recording(1040, 620);
+      picture.draw(view(25e9));
+      const { reading } = picture.scene.links.find(({ open }) => open);
+      return [reading, picture.scene.cards.get(reading.target).reading, picture.texts.map(({ text }) => text).join("|")];""")
+    assert link["rate"] > 50 and (card["rate"], card["errors"]) == (0, None)
+    assert "instances:|up|paused" in written
+
+
+def test_failures_have_one_name_and_no_goodput_is_an_empty_bar(page, site):
+    written, (red, green, blue, _alpha) = evaluate(page, site, "architecture-retry-storm", """
+      const picture = recording(1040, 620);
+      picture.draw(view(40e9));
+      const { x, y, width } = picture.panel;
+      return [picture.texts.map(({ text }) => text).join("|"), [...picture.contexts[2].getImageData(x + width / 2, y + 75, 1, 1).data]];""")
+    assert re.search(r"100.% failed.*/s failed \(timeout\)", written) and "errors" not in written
+    assert max(red, green, blue) - min(red, green, blue) < 30
+
+
 def test_calls_lost_in_the_network_are_not_shown_as_queued(page, site):
     document, at_s, *_ = CASES["lost requests"]
     written = evaluate(page, site, document, """

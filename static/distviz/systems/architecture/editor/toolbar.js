@@ -40,10 +40,10 @@ function Legend({ attack }) {
   const disc = html`<circle cx="6" cy="6" r="3.5" />`;
   return html`<div class="diagram-legend"><p>
     <span class="ok">${mark(html`<path d="M0 5.5L24 1v10L0 6.5z" opacity=".35" />`)}${t("width: req/s")}</span>
-    <span>${t("errors:")}</span>${arrow("ok", `< ${percent(0.01)}`)}${arrow("unknown", `1–${percent(0.1)}`)}${arrow("failed", `> ${percent(0.1)}`)}
+    <span>${t("failed:")}</span>${arrow("ok", `< ${percent(0.01)}`)}${arrow("unknown", `1–${percent(0.1)}`)}${arrow("failed", `> ${percent(0.1)}`)}
   </p><p>
     ${dot("ok", disc, t("succeeded"))}${dot("failed", disc, t("failed"))}${dot("unknown hollow", html`<path d="M6 2l4 4-4 4-4-4z" />`, t("retries"))}
-    ${dot("failed hollow", html`<path d="M3 3l6 6M9 3l-6 6" />`, t("rejected"))}
+    ${dot("failed hollow", html`<path d="M3 3l6 6M9 3l-6 6" />`, t("failed (rejected)"))}
     ${attack && html`<span class="attack">${mark(html`<path d="M3 2l4 4-4 4M10 2l4 4-4 4M17 2l4 4-4 4" />`)}${t("attack")}</span>`}
   </p></div>`;
 }

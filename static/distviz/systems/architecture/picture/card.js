@@ -43,7 +43,10 @@ export function drawCard(pen, card, marks) {
     });
     for (const section of card.sections) pen.within(section, () => section.draw(pen, { width: section.width, height: section.height }));
     pen.box(box, RADIUS, border);
-    for (const dot of card.dots) drawDot(pen, dot, card, marks);
+    for (const dot of card.dots) {
+      drawDot(pen, lookOf(dot.instance, card), dot);
+      if (marks.nodes.has(dot.instance.id)) pen.disc(dot.x, dot.y, dot.radius + 2.2, { stroke: "focus", weight: 1.5 });
+    }
   });
 }
 
@@ -104,9 +107,15 @@ function drawFigures(pen, card) {
   drawGauge(pen, gaugeOf(card), 101);
 }
 
-/** Serving: a disc. Starting: a ring. Draining: a half disc. Paused: two bars. Down: a cross. */
-export function drawDot(pen, { instance: { id, state, slow, stalled }, x, y, radius }, { tone, bottleneck, reading } = {}, marks = null) {
-  const colour = state === "unknown" ? "line2" : bottleneck ? "failed" : slow || stalled || (tone === "warn" && reading.blocked_on) ? "queued" : "accent";
+/** How an instance of `card` is drawn: its state, or if it is serving "overloaded", "slow" (stalled and blocked too) or "up". */
+export function lookOf({ state, slow, stalled }, { tone, bottleneck, reading } = {}) {
+  if (state !== "up") return state;
+  return bottleneck ? "overloaded" : slow || stalled || (tone === "warn" && reading.blocked_on) ? "slow" : "up";
+}
+
+/** `state`: a result of lookOf. Serving: a disc. Starting: a ring. Draining: a half disc. Paused: two bars. Down: a cross. */
+export function drawDot(pen, state, { x, y, radius }) {
+  const colour = { unknown: "line2", overloaded: "failed", slow: "queued" }[state] ?? "accent";
   const r = radius * 0.85;
   if (state === "down") for (const side of [-r, r]) pen.line([[x - r, y - side], [x + r, y + side]], { stroke: "failed", weight: radius / 2, cap: "round" });
   else if (state === "paused") for (const side of [-r / 2, r / 2]) pen.line([[x + side, y - radius], [x + side, y + radius]], { stroke: "queued", weight: radius / 2 });
@@ -117,5 +126,4 @@ export function drawDot(pen, { instance: { id, state, slow, stalled }, x, y, rad
     pen.context.arc(x, y, r, 0, Math.PI);
     pen.paint({ fill: "stopped" });
   }
-  if (id && marks?.nodes.has(id)) pen.disc(x, y, radius + 2.2, { stroke: "focus", weight: 1.5 });
 }

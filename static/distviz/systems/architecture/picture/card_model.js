@@ -2,6 +2,7 @@
 
 import { number, short } from "../../../lib/format.js";
 import { t, tn } from "../../../lib/text.js";
+import { ratio, total } from "../figures.js";
 import { TONES, durationText, errorTone, known, rateText, shareText } from "./figures.js";
 import { SIGNS, kindOf, kindTitle } from "./icons.js";
 
@@ -14,7 +15,7 @@ const SLOW_MS = 1000;
 export function cardOf(part, readings, shown, draft) {
   const idle = draft?.idle?.has(part.name) ?? false;
   const found = idle ? undefined : readings?.components.get(part.name);
-  const reading = found?.kind === part.kind ? found : NO_READING;
+  const reading = found?.kind === part.kind ? received(found, readings.links.filter(({ target }) => target === part.name)) : NO_READING;
   const instances = instancesOf(part, reading, shown);
   const { bottleneck, threats = [] } = (reading !== NO_READING && readings) || {};
   const card = {
@@ -26,6 +27,17 @@ export function cardOf(part, readings, shown, draft) {
   const [condition, harms] = [conditionOf(card), harmsOf(card)];
   const harmed = !condition.badge && harms.length > 0 && { tone: "bad", badge: { text: harms.shift(), fill: "failed" } };
   return { ...card, subtitle: subtitleOf(card), ...condition, ...harmed, harms };
+}
+
+/** `reading` without the calls that circuit breakers on the `incoming` links keep from the component. The trace does not count those, so
+ *  of a half-open link only the successful calls remain. */
+function received(reading, incoming) {
+  const isBroken = ({ breaker }) => breaker === "open" || breaker === "half_open";
+  if (!known(reading.rate) || !incoming.some(isBroken)) return reading;
+  const failing = ({ rate, errors }) => rate * (errors ?? 0);
+  const rate = total(incoming, (link) => (link.breaker === "open" ? 0 : isBroken(link) ? link.rate * (1 - (link.errors ?? 1)) : link.rate));
+  const failed = total(incoming.filter((link) => !isBroken(link)), failing);
+  return { ...reading, rate, errors: ratio(failed, rate) };
 }
 
 /** The damage that no error rate shows, in words. */
@@ -81,7 +93,7 @@ export function figuresOf({ reading: { rate, p99_ms, errors }, bottleneck }) {
   return [
     [rateText(rate), t("req/s"), plain(rate)],
     [durationText(p99_ms), "p99", plain(p99_ms, bottleneck || (p99_ms >= SLOW_MS && errors > 0.1) ? "failed" : p99_ms >= SLOW_MS ? "unknown" : "ink")],
-    [shareText(errors), t("errors"), plain(errors, TONES[errorTone(errors)].text)],
+    [shareText(errors), t("failed"), plain(errors, TONES[errorTone(errors)].text)],
   ];
 }
 

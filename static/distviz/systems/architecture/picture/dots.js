@@ -39,12 +39,12 @@ function mixOf({ rate, retries, errors, rejected, attack_rate }) {
   return shares.map(([shape, share]) => [shape, (reached += share / sum)]);
 }
 
-/** What each frame needs to place the marks of `links`, at most about `most` of them. */
+/** What each frame needs to place the marks of `links`, at most about `most` of them. They stop at an open circuit breaker. */
 export function streamsOf(links, unit, most) {
   const streams = links.filter(({ cut }) => cut < 1).map((link) => {
     const spacing = link.tone === "attack" ? 9.5 : link.width >= 5 ? 13 : link.reading.rate >= 5 ? 18 : 30;
     const radius = Math.max(clamp(link.width * 0.28, 1.9, 2.9), 1.9 * unit);
-    return { route: link.route, mix: mixOf(link.reading), spacing: spacing * unit, radius, end: link.route.length - headOf(link, unit).length };
+    return { route: link.route, mix: mixOf(link.reading), spacing: spacing * unit, radius, end: (link.route.length - headOf(link, unit).length) / (link.open ? 2 : 1) };
   }).filter(({ mix }) => mix.length);
   for (const { route } of links.map(({ intruder }) => intruder).filter(Boolean)) {
     streams.push({ route, mix: [["attack", 1]], spacing: 9.5 * unit, radius: 2.9 * unit, end: route.length });

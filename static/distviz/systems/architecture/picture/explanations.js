@@ -171,7 +171,7 @@ function drawExhausted(pen, size, title, { resource, limit, attacker, users, dro
   if (!(dropped_share > 0)) return;
   const top = 88 + 12 * rows;
   drawFooter(pen, size, top, "failedSoft");
-  pen.text(t("{share} dropped", { share: shareText(dropped_share) }), 12, top + 19, { size: 13, bold: true, colour: "failed", width: width - 24 });
+  pen.text(resource === "syn_backlog" ? t("{share} dropped", { share: shareText(dropped_share) }) : t("{rate} rejected", { rate: shareText(dropped_share) }), 12, top + 19, { size: 13, bold: true, colour: "failed", width: width - 24 });
   pen.wrap(t("{rate} req/s of real users do not get in.", { rate: rateText(dropped_per_s) }), width - 22)
     .forEach((line, row) => pen.text(line, 12, top + 36 + 14 * row, { colour: "ink2", width: width - 22 }));
 }

@@ -27,6 +27,12 @@ export function shareText(share) {
   return percent(limited, limited < 0.0995 || limited > 0.99 ? 1 : 0);
 }
 
+/** "12 % failed (rejected)": `amount` of failures, with their `reason` (see goodput.reasons in ../readings.js) if it has a short name. */
+export function failedText(amount, reason) {
+  const name = { throttled: t("throttled"), rejected: t("rejected"), dropped: t("dropped"), timeout: t("timeout") }[reason];
+  return name ? t("{share} failed ({reason})", { share: amount, reason: name }) : t("{share} failed", { share: amount });
+}
+
 /** "ok" below 1 % of errors, "warn" up to 10 %, else "bad". */
 export function errorTone(share) {
   return share > 0.1 ? "bad" : share >= 0.01 ? "warn" : "ok";

@@ -1,14 +1,14 @@
 // The goodput panel: the share of real users' requests that succeed. On a small canvas it is a strip. Screen coordinates.
 
 import { t } from "../../../lib/text.js";
-import { TONES, durationText, emphasised, errorTone, known, rateText, shareText } from "./figures.js";
+import { TONES, durationText, emphasised, errorTone, failedText, known, perSecond, rateText, shareText } from "./figures.js";
 
 /** `attacked`: whether the diagram has attackers, whose traffic does not count. */
 export function drawGoodput(pen, box, goodput, attacked) {
   const { share = null, offered, served, failed, p99_ms, reasons = [] } = goodput ?? {};
   const title = attacked ? t("Goodput of real users") : t("Goodput");
   const colour = !known(share) ? "ink3" : share > 0.99 ? "ok" : TONES[share < 0.9 ? "bad" : errorTone(1 - share)].text;
-  const segments = known(share) ? [[share, "ok"], [1 - share, "failed"]] : [];
+  const segments = known(share) ? [[share, "ok"]] : [];
   const counts = emphasised((count) => t("{served} of {offered}", { served: count, offered: rateText(offered) }), rateText(served), "ink", "ink2");
   const { width } = box;
   pen.box(box, box.height > 60 ? 10 : 8, { fill: "ground" });
@@ -25,15 +25,13 @@ export function drawGoodput(pen, box, goodput, attacked) {
     pen.spans(counts, width - 14, 42, { size: 13, align: "right", width: width - 34 - used });
     pen.text(t("req/s succeed"), width - 14, 58, { align: "right", width: width - 34 - used });
     pen.bar({ x: 14, y: 70, width: width - 28, height: 10 }, segments, { radius: 2 });
-    const failing = failed > 0 ? pen.text(failureText(reasons, failed), width - 14, 99, { bold: true, colour: "failed", align: "right", width: 134 }) : 0;
+    const failing = failed > 0 ? pen.text(failureText(reasons, failed), width - 14, 99, { bold: true, colour: "failed", align: "right", width: 156 }) : 0;
     return pen.spans([["p99 ", "ink3"], [durationText(p99_ms), "ink2", true]], 14, 99, { width: width - 34 - failing });
   });
 }
 
 /** The rate of failures, by its reason if there is only one. */
 function failureText(reasons, failed) {
-  const rate = t("{rate}/s", { rate: rateText(failed) });
   const [only, other] = new Set(reasons.map(({ reason }) => reason));
-  const named = { throttled: t("{rate} throttled", { rate }), rejected: t("{rate} rejected", { rate }), dropped: t("{rate} dropped", { rate }), timeout: t("{rate} time out", { rate }) };
-  return (!other && named[only]) || t("{rate} fail", { rate });
+  return failedText(perSecond(failed), !other && only);
 }

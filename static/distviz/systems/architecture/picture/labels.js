@@ -2,7 +2,7 @@
 
 import { percent } from "../../../lib/format.js";
 import { t } from "../../../lib/text.js";
-import { TONES, errorTone, perSecond, shareText } from "./figures.js";
+import { TONES, errorTone, failedText, perSecond, shareText } from "./figures.js";
 import { encloses, overlap, padded, passesThrough, pointAt } from "./geometry.js";
 import { threatTitle } from "./intruders.js";
 
@@ -29,9 +29,8 @@ export function placeLabels(pen, links, { room, taken, scale, brief }) {
 }
 
 /** {names, rate, troubles}: what a label can say, each as a span [text, colour, bold]. */
-function itemsOf({ arrow, reading, tone, cut, open, altered, threats, intruder, throttles, misses }) {
+function itemsOf({ arrow, reading, tone, cut, open, altered, threats, intruder, refusal, misses }) {
   const { rate, errors, retries, rejected, attack_rate, breaker } = reading;
-  const matters = (part) => part > 0 && part >= 0.01 * rate;
   const paths = arrow.paths.length > 2 ? [arrow.paths[0], t("and {count} more", { count: arrow.paths.length - 1 })] : arrow.paths;
   const onMiss = misses === null ? t("on a cache miss") : t("cache miss ({share})", { share: shareText(misses) });
   const names = [...paths, arrow.weight !== null && t("weight {share}", { share: percent(arrow.weight) }), arrow.onMiss && onMiss, arrow.async && t("async")];
@@ -42,9 +41,8 @@ function itemsOf({ arrow, reading, tone, cut, open, altered, threats, intruder, 
     altered && [t("degraded link"), "unknown", true],
     ...(intruder ? [] : threats).map(({ type }) => [threatTitle(type), "attack", true]),
     attack_rate > 0 && [tone === "attack" ? perSecond(attack_rate) : t("{rate} attack", { rate: perSecond(attack_rate) }), "attack", true],
-    errorTone(errors) !== "ok" && !(rejected >= 0.8 * errors * rate) && [t("{share} errors", { share: shareText(errors) }), TONES[errorTone(errors)].text, true],
-    matters(retries) && [t("{rate} retries", { rate: perSecond(retries) }), "unknown", true],
-    matters(rejected) && [throttles ? t("{rate} throttled", { rate: perSecond(rejected) }) : t("{rate} rejected", { rate: perSecond(rejected) }), "failed", true],
+    errorTone(errors) !== "ok" && [failedText(shareText(errors), rejected >= 0.8 * errors * rate && refusal), TONES[errorTone(errors)].text, true],
+    retries > 0 && retries >= 0.01 * rate && [t("{rate} retries", { rate: perSecond(retries) }), "unknown", true],
   ];
   return { names: names.filter(Boolean).map((name) => [name, "ink2"]), rate: rate > 0 ? [[perSecond(rate), "ink2", arrow.paths.length > 0]] : [], troubles: troubles.filter(Boolean) };
 }
@@ -58,7 +56,7 @@ function formsOf(pen, arrow, { names, rate, troubles }, brief) {
     ...items.flatMap(([text, colour, bold]) => {
       const joined = text.replace(" %", "\u202f%");
       const words = joined.split(" ");
-      const parts = words.length === 2 ? words : words.length > 2 || text.length > 12 ? pen.wrap(joined, NARROW + 10, { bold }) : [text];
+      const parts = words.length === 2 ? words : words.length > 2 || text.length > 12 ? pen.wrap(joined, NARROW + 10, { bold, most: 3 }) : [text];
       return parts.map((line, row) => ({ spans: [[line, colour, bold && row === 0]], most: NARROW }));
     }),
   ];

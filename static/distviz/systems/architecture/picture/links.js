@@ -21,10 +21,13 @@ export function linksOf(arrows, cards, readings, shown) {
     const hits = arrow.onMiss ? cards.get(arrow.cache)?.reading.hit_share : null;
     return {
       arrow, reading, tone, misses: known(hits) ? 1 - hits : null, width: tone === "attack" && total > 0 ? 13 : width,
-      cut, open, altered: altered.get(key), threats, throttles: target.kind === "function",
+      cut, open, altered: altered.get(key), threats, refusal: refusalOf(target),
     };
   });
 }
+
+/** The word for calls that a card does not admit. */
+const refusalOf = ({ kind, reading }) => (kind === "function" ? "throttled" : reading.exhausted?.resource === "syn_backlog" ? "dropped" : "rejected");
 
 const keyOf = (source, target) => `${source}\n${target}`;
 

@@ -7,6 +7,7 @@ import { drawGoodput } from "./goodput.js";
 import { drawPanel } from "./growth.js";
 import { drawIntrusion } from "./intruders.js";
 import { drawLabel } from "./labels.js";
+import { drawInstanceKey } from "./legend.js";
 import { drawLink } from "./links.js";
 import { drawSmallCard } from "./small_card.js";
 
@@ -28,7 +29,7 @@ export function paintLinks(pen, { scene, diagram, transform }, marks) {
   });
 }
 
-export function paintCards(pen, { scene, transform, panel, readings }, marks) {
+export function paintCards(pen, { scene, transform, panel, readings, key }, marks) {
   const cards = [...scene.cards.values()].filter(({ box, panels }) => scene.shows(box) || panels.length);
   pen.within(transform, () => {
     for (const link of scene.links) {
@@ -46,5 +47,6 @@ export function paintCards(pen, { scene, transform, panel, readings }, marks) {
     const { x, y, width, height } = onScreen(badge, transform);
     pen.pill(badge.pill, x, y + height / 2, { size: badge.size * transform.zoom, width });
   }
+  if (key) drawInstanceKey(pen, key);
   if (readings && cards.length) drawGoodput(pen, panel, readings.goodput, [...scene.cards.values()].some(({ kind }) => kind === "attacker"));
 }

@@ -17,6 +17,7 @@ import { dotsAt, drawDots, streamsOf } from "./dots.js";
 import { boundsOf, crosses, distanceTo, holds, middleOf, padded } from "./geometry.js";
 import { onScreen, paintCards, paintLinks } from "./paint.js";
 import { Pen } from "./pen.js";
+import { instanceKey } from "./legend.js";
 import { Scene } from "./scene.js";
 import { tipOf } from "./tips.js";
 
@@ -119,6 +120,7 @@ export class Picture {
     if (this.#changed("frame", [shown?.nodes, shown?.cut, shown?.links])) this.faults = JSON.stringify([shown?.nodes.map(({ state }) => state), shown?.cut, shown?.links]);
     if (!this.#changed("scene", [readings, this.faults]) && !moved) return false;
     scene.update(pen, { diagram, transform, space, readings, shown, draft });
+    this.key = instanceKey(pen, this);
     this.cards = new Map([...scene.cards].map(([name, { box }]) => [name, box]));
     this.streams = streamsOf(scene.links.filter(({ route }) => scene.shows(route.bounds)), scene.unit, dots_at_most / 2);
     return true;

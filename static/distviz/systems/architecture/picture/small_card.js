@@ -75,7 +75,7 @@ function rowsOf(pen, card, width, count) {
   const [rate, latency] = [[perSecond(card.reading.rate), "ink", true], [p99, p99Colour, true]];
   return [
     ...card.harms.map((text) => [[[text, "failed", true]], [[text, "failed"]]]),
-    failing && [[[t("{share} errors", { share: errors }), errorColour, true]], [[t("{share} errors", { share: errors }), errorColour]], [[`× ${errors}`, errorColour, true]]],
+    failing && [[[t("{share} failed", { share: errors }), errorColour, true]], [[t("{share} failed", { share: errors }), errorColour]], [[`× ${errors}`, errorColour, true]]],
     queued >= LONG_QUEUE && [[[queuedText(card), "unknown", true]], [[queuedText(card), "unknown"]]],
     [...(count === 1 ? [[[rate[0], "ink2"], [" · ", "ink3"], [p99, p99Colour === "ink" ? "ink2" : p99Colour]]] : []), [rate]],
     count > 1 && [[["p99 ", "ink3"], latency], [latency]],

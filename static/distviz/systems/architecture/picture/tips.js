@@ -10,13 +10,13 @@ export function tipOf({ node, component, arrow }, scene, shown) {
   if (card?.error) return card.error;
   if (card) {
     const { rate, p99_ms, errors } = card.reading;
-    const figures = t("{name}: {rate}, p99 {p99}, {errors} errors", { name: card.name, rate: perSecond(rate), p99: durationText(p99_ms), errors: shareText(errors) });
+    const figures = t("{name}: {rate}, p99 {p99}, {errors} failed", { name: card.name, rate: perSecond(rate), p99: durationText(p99_ms), errors: shareText(errors) });
     return scene.detailed && card.name.length <= 14 ? "" : figures;
   }
   const link = arrow && scene.links?.find(({ arrow: { source, target } }) => source === arrow[0] && target === arrow[1]);
   if (!link) return "";
   const { rate, attack_rate, errors } = link.reading;
-  return t("{name}: {rate}, {errors} errors", { name: arrow.join(" → "), rate: perSecond(link.tone === "attack" ? attack_rate : rate), errors: shareText(errors) });
+  return t("{name}: {rate}, {errors} failed", { name: arrow.join(" → "), rate: perSecond(link.tone === "attack" ? attack_rate : rate), errors: shareText(errors) });
 }
 
 function instanceTip(node, scene, shown) {

@@ -21,7 +21,7 @@ export function Change({ workbench }) {
   const [before, after] = [baseline.value, run].map(figuresOf);
   const rows = [
     ["p99", t("p99"), (ms) => (ms === Infinity ? t("unbounded") : span(ms * 1e6))],
-    ["errors", t("errors"), (share) => percent(share, share < 0.1 ? 1 : 0)],
+    ["errors", t("failed"), (share) => percent(share, share < 0.1 ? 1 : 0)],
     ["cost", t("cost per hour"), three],
   ];
   return html`<div class="workbench-note workbench-change" role="group" aria-label=${t("Effect of the edit")} data-own-input title=${t("Over the whole run, with the same requests before and after.")}>
