@@ -29,7 +29,8 @@ export function latency(t_ns) {
   return { count, p50, p99, exact, edges: Array.from({ length: 21 }, (_, bin) => axis.low * (axis.high / axis.low) ** (bin / 20)), bins: binsOf(responses, axis, 20) };
 }
 
-/** {texts, red: the number of dots in long queues, forwarded: the requests on wires to servers, faults: sentences} of one drawing. */
+/** {texts, placed: the texts with their boxes, layout, red: the number of dots in long queues, forwarded:
+ *  the requests on wires to servers, faults: sentences} of one drawing. */
 export function draw(t_ns, width, height, linger_ns = 45e7) {
   const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));
   const theme = readTheme();
@@ -45,7 +46,7 @@ export function draw(t_ns, width, height, linger_ns = 45e7) {
   context.arc = (x, y, radius) => arcs.push({ x, y, radius, colour: context.fillStyle });
   const shown = picture.draw({ store, stores: [store, ...others], run, t_ns, linger_ns, dots_at_most: 2800 });
   return {
-    texts: texts.map(({ text }) => text), red: arcs.filter(({ colour }) => colour === theme.failed).length,
+    texts: texts.map(({ text }) => text), placed: texts, layout: picture.layout, red: arcs.filter(({ colour }) => colour === theme.failed).length,
     forwarded: picture.dots.filter(({ x, sign }) => sign === "out" && x > picture.layout.hub.x).length, faults: faults(picture, shown, texts, arcs),
   };
 }

@@ -37,6 +37,7 @@ def document(seconds, rate_per_s, mean_ms, servers, **config):
 
 PROXY_QUEUE = document(10, 150, 50, [{"count": 6, "max_connections": 1}], queue={"on": True},
                        server_delay={"law": "constant", "delay_ms": 5})
+RATE_LIMITED = document(10, 150, 5, [{"count": 6}], rate_limit={"rate_per_s": 50})
 SEVERAL_BALANCERS = document(10, 150, 50, [{"count": 6}], balancers={"count": 5})
 
 
@@ -124,6 +125,20 @@ def test_crashed_server_is_named_with_the_traffic_that_it_still_gets(probe):
     assert "crashed" not in " ".join(call("draw", 20 * S - 1, 530, 400)["texts"])
 
 
+def test_failures_are_written_beside_the_node_at_which_they_occur(probe):
+    def headline(scenario, t_ns):
+        drawn = probe(scenario)[0]("draw", t_ns, 1076, 470)
+        assert "No backlog" not in drawn["texts"]
+        text, = (text for text in drawn["placed"] if re.match(r"\d+ requests/s( fail)?$", text["text"]))
+        return text, drawn["layout"]
+
+    text, layout = headline("black-hole", 23 * S)
+    rack = layout["servers"]
+    assert (text["bottom"] - rack["y"]) // rack["pitch"] == 4 and 0 < text["left"] - rack["x"] - rack["width"] < 30
+    text, layout = headline(RATE_LIMITED, 8 * S)
+    assert text["right"] < layout["servers"]["x"] and text["top"] > layout["under"]["y"] - 1
+
+
 def test_requests_in_the_proxy_queue_are_at_the_balancer_and_not_on_wires(probe):
     call, payloads = probe(PROXY_QUEUE)
     requests = requests_of(payloads)
@@ -160,7 +175,8 @@ def test_queued_figure_includes_the_proxy_queue(probe):
 
 @pytest.mark.parametrize(("scenario", "seconds"), [
     ("one-slow-server", 36), ("black-hole", 23), ("overload", 50), ("grey-failure", 25), ("panic", 30), ("crash-at-the-peak", 27),
-    ("many-small-servers", 30), (PROXY_QUEUE, 9), (SEVERAL_BALANCERS, 9), (document(2, 3000, 100, [{"count": 300}]), 1.5),
+    ("many-small-servers", 30), (PROXY_QUEUE, 9), (SEVERAL_BALANCERS, 9), (RATE_LIMITED, 8),
+    (document(2, 3000, 100, [{"count": 300}]), 1.5),
 ], ids=lambda value: "custom" if isinstance(value, dict) else None)
 def test_nothing_covers_text_and_every_node_can_be_clicked_at_any_size(probe, scenario, seconds):
     call, _payloads = probe(scenario)

@@ -62,7 +62,7 @@ export const traffic = {
   stepFrom: (store, t_ns, way) => nextOf([...new Set(events(store).map(({ at_ns: at }) => at))], t_ns, way),
   keyMeasure: () => keyOf(METRICS.find(({ key }) => key === "queues")),
   bands: faultBands,
-  bandColours: (theme) => ({ down: theme.stopped, slow: theme.unknown, paused: theme.ink3, draining: theme.ink3, removed: theme.line2 }),
+  bandColours: (theme) => ({ down: theme.stopped, slow: theme.unknown, paused: theme.ink3, draining: theme.ink3, starting: theme.accent, removed: theme.line2 }),
   density,
   flags: () => [],
   anomalies: null,

@@ -73,10 +73,11 @@ function barsOf(counts, tallest) {
 /** The marks of a load balancer's picture. */
 export function Legend() {
   const marks = [
-    ["request", t("request")], ["response", t("response")], ["failure", t("failed")], ["busy", t("server busy")], ["idle", t("server idle")],
+    ["request", t("request")], ["response", t("response")], ["failure", t("failed")],
+    ["idle", t("server idle")], ["partly-busy", t("partly busy")], ["busy", t("fully busy")],
     ["queued", t("queued request")], ["backlog", t("in a long queue")],
   ];
   return html`<ul class="fan-legend" aria-label=${t("Legend")}>
     ${marks.map(([name, title]) => html`<li key=${name}><i class=${`fan-${name}`} aria-hidden="true"></i>${title}</li>`)}
-    <li>${t("n/s: recent request rate")}</li></ul>`;
+    <li>${t("/s = requests per second")}</li></ul>`;
 }

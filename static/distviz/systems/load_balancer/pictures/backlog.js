@@ -12,6 +12,7 @@ import { waitAt } from "../trace/flow.js";
 const DOMINANT = 0.6; // the share of all queued requests from which one queue is drawn as a heap
 const NARROW = 110; // a narrower yard gets shorter texts
 const NOTES_AT_MOST = 4;
+const BRACKET = 12; // px from the bracket to its caption
 const FAILING = 0.005; // the share of the load from which failures get a caption
 
 /** {kind: "one" if one long queue holds most queued requests, "many" for a backlog elsewhere, else "none"; longest: a server's index;
@@ -31,12 +32,47 @@ export function drawBacklog(context, layout, scene, theme) {
   const size = yard.width < 170 ? 11 : 12 * scale;
   const rows = drawRowQueues(context, layout, scene, theme);
   const notes = drawNotes(context, layout, scene, { size, ends: rows.ends }, theme);
-  const left = Math.max(yard.x + (yard.width < NARROW ? 0 : 16), ...rows.ends);
+  const bracketed = scene.backlog.kind !== "one" && yard.width >= NARROW;
+  const left = Math.max(yard.x + (yard.width < NARROW ? 0 : 16), ...rows.ends.map((end) => end + (bracketed ? BRACKET + 4 : 0)));
   const free = { x: left, width: yard.x + yard.width - left, ...largestGap(yard, notes) };
   const caption = (unit, share) => block(context, captionOf(scene, unit, size, free.width, theme), { width: free.width, height: free.height * share }, theme);
   if (scene.backlog.kind === "one") return drawLongQueue(context, layout, scene, { free, caption }, theme);
   const words = caption(rows.unit, 1);
-  return writeBlock(context, words, free.x + free.width / 2, free.y + (free.height - words.height) / 2, "center", theme);
+  const middle = free.y + free.height / 2;
+  if (!bracketed || !concernsAllServers(scene) || !words.height) return writeBlock(context, words, free.x + free.width / 2, middle - words.height / 2, "center", theme);
+  drawBracket(context, layout.servers, { x: left - BRACKET, middle, notes }, theme);
+  return writeBlock(context, words, left, middle - words.height / 2, "left", theme);
+}
+
+/** The paragraphs on the requests that fail at `origin` (see flowAt); none if they are few or fail elsewhere. */
+export function failuresAt(origin, { shown, flow }, { size, titleSize = size, width }, theme) {
+  if (flow.origin !== origin || !isFailing(shown, flow)) return [];
+  const values = { rate: rateText(flow.failing) };
+  return [
+    { size: titleSize, weight: 700, colour: theme.failed, text: width < 80 ? t("{rate}/s fail", values) : t("{rate} requests/s fail", values) },
+    { size, colour: theme.failed, text: outcomeTitle(flow.reason) },
+  ];
+}
+
+const isFailing = (shown, flow) => flow.failing > FAILING * shown.rate_per_s;
+const isAtBalancer = ({ held, backlog }) => backlog.kind !== "one" && held.count >= Math.max(LONG, backlog.total);
+const headlineSize = (size, width) => Math.max(size, Math.min(size * 1.6, width / 8));
+
+/** Whether the caption reports queues or failures that are spread over the servers. */
+function concernsAllServers(scene) {
+  const { shown, flow, backlog } = scene;
+  return !isAtBalancer(scene) && ((backlog.kind === "many" && backlog.total >= LONG) || (flow.origin === null && isFailing(shown, flow)));
+}
+
+/** A bracket around all rows that points to the caption at `middle`. It is interrupted by the `notes`. */
+function drawBracket(context, { y, rows, pitch }, { x, middle, notes }, theme) {
+  const [top, bottom] = [Math.min(y + 1, middle), Math.max(y + rows * pitch - 1, middle)];
+  context.fillStyle = theme.failed;
+  const isFree = (at) => notes.every(([from, until]) => at < from - 3 || at > until + 3);
+  for (const [left, at] of [[x - 4, top], [x - 4, bottom], [x + 1, middle]]) if (isFree(at)) context.fillRect(left, at - 0.75, 5.5, 1.5);
+  [top, ...notes.map(([, until]) => until + 3)].forEach((from, index) => {
+    context.fillRect(x, from, 1.5, Math.max(0, Math.min(bottom, (notes[index]?.[0] ?? Infinity) - 3) - from));
+  });
 }
 
 /** The queue of each row as dots. Returns {ends: the x at which each row's drawing ends, unit: requests per dot}. */
@@ -68,11 +104,15 @@ function drawRowQueues(context, { servers: rack, yard }, { shown: { queue }, bac
   return { ends, unit };
 }
 
-/** The faults of the servers in words, worst first: [{index, text, bad}]. More than two servers with the same fault share a note. */
-function faultsOf({ shown: { servers, queue }, backlog, flow }, named, narrow) {
+/** The faults of the servers in words, worst first: [{index, text, bad, fails}]. More than two servers with the same fault share a note, but
+ *  the server at which requests fail has its own. */
+function faultsOf({ shown, backlog, flow }, named, narrow) {
+  const { servers, queue } = shown;
   const byText = new Map();
+  const isHeap = (index) => backlog.kind === "one" && index === backlog.longest;
+  const failing = isFailing(shown, flow) && servers[flow.origin] && !isHeap(flow.origin) ? [flow.origin] : [];
   servers.forEach((server, index) => {
-    if (server.state === "removed" || (backlog.kind === "one" && index === backlog.longest)) return;
+    if (server.state === "removed" || isHeap(index) || failing.includes(index)) return;
     const text = stateOf(server, queue[index]);
     if (text) byText.set(text, [...byText.get(text) ?? [], index]);
   });
@@ -80,11 +120,12 @@ function faultsOf({ shown: { servers, queue }, backlog, flow }, named, narrow) {
     const { id, state: now, known_down: known } = servers[index];
     const rate = now === "down" && !known && !narrow && flow.rates?.[index];
     const text = rate ? t("{state}; still gets {rate} requests/s", { state, rate: rateText(rate) }) : state;
-    return { index, text: named ? text : t("{server}: {state}", { server: id, state: text }) };
+    return { index, text: named ? text : text ? t("{server}: {state}", { server: id, state: text }) : id };
   };
-  return [...byText].flatMap(([state, members]) => (members.length <= 2 ? members.map((index) => single(index, state))
+  const others = [...byText].flatMap(([state, members]) => (members.length <= 2 ? members.map((index) => single(index, state))
     : [{ index: members[members.length >> 1], text: t("{count} servers: {state}", { count: number(members.length), state }) }]))
-    .map((note) => ({ ...note, bad: servers[note.index].state === "down" })).sort((a, b) => b.bad - a.bad).slice(0, NOTES_AT_MOST);
+    .map((note) => ({ ...note, bad: servers[note.index].state === "down" })).sort((a, b) => b.bad - a.bad);
+  return [...failing.map((index) => ({ ...single(index, stateOf(servers[index], queue[index])), bad: true, fails: true })), ...others].slice(0, NOTES_AT_MOST);
 }
 
 /** What is unusual about a server, or "". */
@@ -99,10 +140,13 @@ function stateOf(server, queued) {
 function drawNotes(context, { servers: rack, yard }, scene, { size, ends }, theme) {
   const taken = [];
   const named = rack.columns === 1 && rack.pitch >= 14 && rack.width >= 70;
-  for (const { index, text, bad } of faultsOf(scene, named, yard.width < NARROW).sort((a, b) => a.index - b.index)) {
+  for (const { index, text, bad, fails } of faultsOf(scene, named, yard.width < NARROW).sort((a, b) => a.index - b.index)) {
     const y = rowY(rack, rowOf(rack, index));
     const x = Math.max(...ends.filter((_, row) => Math.abs(rowY(rack, row) - y) < 3 * size + rack.pitch / 2)) + 2;
-    const note = block(context, [{ text, size, weight: 650, colour: bad ? theme.failed : theme.unknown }], { width: yard.x + yard.width - x }, theme);
+    const width = yard.x + yard.width - x;
+    const [headline, reason] = fails ? failuresAt(index, scene, { size, titleSize: scene.backlog.kind === "none" ? headlineSize(size, width) : size, width }, theme) : [];
+    const state = text && { text, size, weight: 650, colour: bad ? theme.failed : theme.unknown };
+    const note = block(context, [headline, state, scene.shown.servers[index].state !== "down" && reason], { width, height: fails ? yard.height : Infinity }, theme);
     const top = Math.max(taken.at(-1)?.[1] ?? yard.y - 3, Math.min(y - note.height / 2, yard.y + yard.height + 3 - note.height));
     if (top + note.height > yard.y + yard.height + 4) break;
     writeBlock(context, note, x, top, "left", theme);
@@ -119,17 +163,18 @@ function largestGap(yard, taken) {
 }
 
 /** The paragraphs of the caption, most important first. */
-function captionOf({ shown, store, backlog, flow, held }, unit, size, width, theme) {
+function captionOf(scene, unit, size, width, theme) {
+  const { shown, store, backlog, flow, held } = scene;
   const { kind, longest, total } = backlog;
   const plain = { size, colour: theme.failed };
-  const title = { ...plain, size: Math.max(size, Math.min(size * 1.6, width / 8)), weight: 700 };
-  const values = { rate: rateText(flow.failing) };
-  const failures = flow.failing > FAILING * shown.rate_per_s && [
-    { ...title, ...kind !== "none" && { size }, text: width < 80 ? t("{rate}/s fail", values) : t("{rate} requests/s fail", values) }, { ...plain, text: outcomeTitle(flow.reason) }];
-  if (held.count >= Math.max(LONG, total) && kind !== "one") {
-    return [{ ...title, text: t("{count} queued", { count: approximate(number(held.count), held.exact) }) }, { ...plain, weight: 600, text: t("at the balancer") }, ...failures || []];
+  const title = { ...plain, size: headlineSize(size, width), weight: 700 };
+  const origin = kind === "one" && flow.origin === longest ? longest : null;
+  const failures = failuresAt(origin, scene, { size, titleSize: kind === "none" ? title.size : size, width }, theme);
+  if (isAtBalancer(scene)) {
+    return [{ ...title, text: t("{count} queued", { count: approximate(number(held.count), held.exact) }) }, { ...plain, weight: 600, text: t("at the balancer") }, ...failures];
   }
-  if (kind === "none" || total < LONG) return failures || (kind === "none" ? [{ ...title, colour: theme.ok, text: shown.queued < LONG ? t("No backlog") : t("No long queue") }] : []);
+  if (kind === "none" && !isFailing(shown, flow)) return [{ ...title, colour: theme.ok, text: shown.queued < LONG ? t("No backlog") : t("No long queue") }];
+  if (kind === "none" || total < LONG) return failures;
   const server = shown.servers[longest];
   const state = stateOf(server, shown.queue[longest]);
   const wait_ns = held.count < LONG && width >= 80 && waitAt(store, shown, longest);
@@ -140,7 +185,7 @@ function captionOf({ shown, store, backlog, flow, held }, unit, size, width, the
     { ...plain, weight: 600, text: kind === "one" ? place : t("at {count} servers", { count: number(shown.queue.filter(Boolean).length) }) },
     unit > 1 && { size: size - 1, colour: theme.ink3, text: t("1 dot = {count} requests", { count: number(unit) }) },
     time && { ...plain, text: kind === "one" ? t("a new request waits about {time}", { time }) : t("a new request waits up to {time}", { time }) },
-    ...failures || [],
+    ...failures,
   ];
 }
 

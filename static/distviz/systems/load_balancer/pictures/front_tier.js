@@ -1,4 +1,4 @@
-// What stands before the servers: the clients, the balancers, and the requests that wait at the balancers.
+// The tier in front of the servers: the clients, the balancers, and the requests that wait or fail at the balancers.
 
 import { roundRect } from "../../../lib/canvas.js";
 import { number, percent } from "../../../lib/format.js";
@@ -10,6 +10,7 @@ import { LONG, drawHeap, heapOf } from "../marks/heap.js";
 import { drawFocus } from "../marks/server.js";
 import { strategyHint, strategyTitle } from "../marks/strategy.js";
 import { approximate, block, perSecond, rateText, write, writeBlock } from "../marks/text.js";
+import { failuresAt } from "./backlog.js";
 
 /** What the picture tells of each balancer: [{balancer, carried: requests or null, exact, hits: share or null}]. */
 export function frontsOf(store, { t_ns, balancers }) {
@@ -66,15 +67,18 @@ function drawUnder(context, { under, balancer, stacked, scale }, scene, theme) {
   const hits = shown.number > 0 ? hitsAround(store, shown.from_ns - 1, 0)?.share : null;
   const down = shown.balancers.filter(({ state }) => state === "down").length;
   const crashed = shown.balancers.length > 1 ? t("{count} crashed", { count: number(down) }) : run?.config?.balancers?.kind?.standby ? t("crashed, failing over") : t("crashed");
-  const wide = queued || stacked;
+  const failures = failuresAt("balancer", scene, { size, titleSize: stacked ? size : 1.2 * size, width: under.width }, theme);
+  const troubled = queued || failures.length > 0;
+  const wide = troubled || stacked;
   const width = wide ? under.width : Math.min(under.width, balancer.width + 50 * scale);
   const x = wide ? under.x + under.width / 2 - (stacked ? 3 : 0) : balancer.x + balancer.width / 2 - 12;
   const notes = block(context, [
     down > 0 && { ...bad, text: crashed },
     queued && { ...bad, colour, text: t("{count} waiting at the balancer", { count: approximate(number(held.count), held.exact) }) },
+    ...failures,
     !down && hits >= 0 && hits !== null && { size, weight: 600, colour: hits < 0.3 ? theme.unknown : theme.ink2, text: t("{share} from cache", { share: percent(hits) }) },
-    !queued && run && !stacked && { size, weight: 600, colour: theme.ink2, text: strategyTitle(run) },
-    !queued && run && !stacked && { size: size - 0.5, colour: theme.ink3, text: strategyHint(run) },
+    !troubled && run && !stacked && { size, weight: 600, colour: theme.ink2, text: strategyTitle(run) },
+    !troubled && run && !stacked && { size: size - 0.5, colour: theme.ink3, text: strategyHint(run) },
   ], { ...under, width }, theme);
   writeBlock(context, notes, x, under.y, "center", theme);
   const room = under.height - notes.height - 4;

@@ -7,19 +7,24 @@ import { LONG } from "../marks/heap.js";
 const RATE_WINDOWS = 3;
 const DRAIN_WINDOWS = 30;
 const FEW_DEPARTURES = 5;
+const MOST = 0.8; // the share of failures that makes one place their origin
 const bySegment = new WeakMap();
 
 /** {rates: attempts per second sent to each server, or null if requests were sampled; extra: retries and hedges per second;
- *  failing: failed requests per second; reason: the most frequent outcome among them, or null} over the last few windows. */
+ *  failing: failed requests per second; reason: the most frequent outcome among them, or null;
+ *  origin: where most of them failed, a server's index or "balancer", or null} over the last few windows. */
 export function flowAt(store, { t_ns, servers }) {
   const from_ns = Math.max(0, t_ns - RATE_WINDOWS * store.window_ns);
   const parts = partsOf(store, from_ns, t_ns);
-  if (!parts || t_ns === 0) return { rates: null, extra: 0, failing: 0, reason: null };
+  if (!parts || t_ns === 0) return { rates: null, extra: 0, failing: 0, reason: null, origin: null };
   const rate = (timesOf, since_ns = from_ns) => (1e9 * countIn(parts, timesOf, since_ns, t_ns)) / (t_ns - since_ns || 1);
   const failures = OUTCOMES.map((_, outcome) => rate((part) => part.failed[outcome]));
   const failing = failures.reduce((sum, value) => sum + value, 0);
   const rates = parts.every(({ stride }) => stride === 1) ? servers.map((_, index) => rate((part) => part.routed[index])) : null;
+  const isOrigin = (timesOf) => rate(timesOf) > MOST * failing;
+  const server = failing ? servers.findIndex((_, index) => isOrigin((part) => part.failedAt[index])) : -1;
   return {
+    origin: server >= 0 ? server : isOrigin((part) => part.unrouted) ? "balancer" : null,
     rates, failing, reason: failing ? OUTCOMES[failures.indexOf(Math.max(...failures))] : null,
     extra: store.config?.fan_out > 1 ? 0 : rate((part) => part.extra),
   };
@@ -96,19 +101,25 @@ function partsOf(store, from_ns, until_ns) {
   return parts;
 }
 
-/** The sorted times of a segment's events: routed and departed by server, failed by outcome, and extra attempts. */
+/** The sorted times of a segment's events: routed, departed and failedAt by server, failed by outcome, unrouted (failed
+ *  without a server), and extra attempts. */
 function extract({ from_ns, until_ns, meta, tables: { requests, attempts } }) {
-  const [routed, departed, failed, extra] = [[], [], [], []];
+  const [routed, departed, failed, failedAt, unrouted, extra] = [[], [], [], [], [], []];
   const note = (lists, place, at_ns) => at_ns > from_ns && at_ns <= until_ns && (lists[place] ??= []).push(at_ns);
   for (const table of [requests, attempts].filter(Boolean)) {
     table.sent_ns.forEach((sent_ns, row) => {
+      const [hasFailed, done_ns] = [table === requests && table.outcome[row] > 1, sent_ns + table.done[row]];
       if (table !== requests) note(extra, 0, sent_ns);
-      else if (table.outcome[row] > 1) note(failed, table.outcome[row], sent_ns + table.done[row]);
-      if (table.server[row] === NO_SERVER) return;
+      if (hasFailed) note(failed, table.outcome[row], done_ns);
+      if (table.server[row] === NO_SERVER) return void (hasFailed && note(unrouted, 0, done_ns));
+      if (hasFailed) note(failedAt, table.server[row], done_ns);
       note(routed, table.server[row], sent_ns + (Number.isNaN(table.at_server[row]) ? table.back[row] : table.at_server[row]));
       note(departed, table.server[row], sent_ns + table.depart[row]);
     });
   }
   const sorted = (lists) => lists.map((times) => Float64Array.from(times).sort());
-  return { stride: meta?.requests?.stride ?? 1, routed: sorted(routed), departed: sorted(departed), failed: sorted(failed), extra: sorted(extra)[0] };
+  return {
+    stride: meta?.requests?.stride ?? 1, routed: sorted(routed), departed: sorted(departed), failed: sorted(failed), failedAt: sorted(failedAt),
+    unrouted: sorted(unrouted)[0], extra: sorted(extra)[0],
+  };
 }
