@@ -157,6 +157,31 @@ def test_pinch_zooms_without_moving_the_cursor(stage):
     expect(page.locator(".story-mark")).to_have_count(3)
 
 
+@pytest.mark.proof
+@pytest.mark.parametrize("size", [(1440, 900), (390, 844), (800, 500)])
+def test_legend_names_the_marks_that_are_on_the_timeline(page, site, size):
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    FakeCluster("black-hole").open(page, site, t_ns=S)
+    entries = page.locator(".timeline-legend span")
+    expect(entries).to_have_text(["action", "crashed", "failures"])
+    expect(entries.last).to_be_in_viewport(ratio=0.95)
+    for _ in range(3):
+        page.keyboard.press("m")
+    expect(entries).to_have_count(0)
+
+
+@pytest.mark.proof
+def test_flags_cover_neither_the_playhead_nor_the_track(page, site):
+    FakeCluster("raft-figure-8-broken").open(page, site, t_ns=0)
+    flag = page.locator(".timeline-flag").first
+    expect(page.locator(".timeline-legend")).to_contain_text("violation")
+    flag.click()
+    head = page.locator(".timeline-head")
+    assert int(head.evaluate("head => getComputedStyle(head).zIndex")) > int(flag.evaluate("flag => getComputedStyle(flag).zIndex"))
+    point = [flag.bounding_box()["x"] + 12, track(page).bounding_box()["y"] + 45]
+    assert not page.evaluate("([x, y]) => document.elementFromPoint(x, y).matches('.timeline-flag')", point)
+
+
 def test_help_lists_zoom_keys(stage):
     page = stage()
     page.keyboard.press("?")

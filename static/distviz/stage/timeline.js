@@ -8,7 +8,7 @@ import { t } from "../lib/text.js";
 import { useWidth } from "../lib/width.js";
 import { hatch } from "../marks/badge.js";
 import { packBands } from "../trace/events.js";
-import { actionAt } from "./actions.js";
+import { actionAt, stateWord } from "./actions.js";
 import { drawKey } from "./key_measure.js";
 import { SpanBar, momentAt, shareOf, usePinch, useSpan, zoomKeys } from "./timeline_span.js";
 
@@ -23,11 +23,12 @@ const NAMED_AT_MOST = 4;
 const BESIDE = 20; // px: what lies beyond the edges is drawn as far as this
 const HATCHED = { paused: 3, draining: 6, cut: 4, link: 6 }; // kinds of bands that are not filled: how far their lines stand apart
 
-export function Timeline({ desk }) {
+/** `legend`: the signals {drawn, marked}, which are set to the legend entries of the canvas and of the markers. */
+export function Timeline({ desk, legend }) {
   const track = useRef(null);
   const area = useRef(null);
   useSpan(desk, area);
-  useDrawing(desk, track);
+  useDrawing(desk, track, legend.drawn);
   useHead(desk, track);
   const drag = useDrag(desk, track);
   const duration = desk.duration_ns;
@@ -37,14 +38,20 @@ export function Timeline({ desk }) {
       <canvas aria-hidden="true"></canvas>
       <div class="timeline-head" aria-hidden="true"></div>
     </div>
-    <${Marks} desk=${desk} />
+    <${Marks} desk=${desk} entries=${legend.marked} />
     <${SpanBar} desk=${desk} />
   </div>`;
 }
 
-/** The Actions of the scenario, the journal and the nemesis as buttons that lead to their moment; broken promises as
- *  flags that lead to theirs and say why. */
-function Marks({ desk }) {
+/** The key to the marks that are on the timeline. An entry is {mark: its CSS class, title, colour}. */
+export function TimelineLegend({ legend: { drawn, marked } }) {
+  const entries = [...marked.value, ...drawn.value];
+  return html`<div class="timeline-legend" aria-hidden="true">${entries.map(({ mark, title, colour }) => html`<span key=${title}><i class=${`legend-${mark}`} style=${{ color: colour }}></i>${title}</span>`)}</div>`;
+}
+
+/** The Actions of the scenario, the journal and the nemesis as buttons that lead to their moment; invariant violations as
+ *  flags that lead to theirs and explain them. */
+function Marks({ desk, entries }) {
   const [{ run, store }] = desk.lanes.value;
   const revision = useCalm(store.revision, REDRAW_MS).value;
   const span = desk.span.value;
@@ -54,19 +61,29 @@ function Marks({ desk }) {
     const unforeseen = store.segments().flatMap(({ tables }) => tables.actions.filter(({ by }) => by));
     return { actions: apart([...run.actions, ...run.journal, ...unforeseen], APART_PX.mark), flags: apart(desk.kernel.flags(store, desk.system), APART_PX.flag) };
   }, [run.id, run.journal, store, revision, span, width]);
+  const pennants = apart((desk.kernel.anomalies && run.summary?.flags) || [], APART_PX.pennant).map(([first]) => first);
+  const shown = [
+    [flags.length > 0, "flag", t("violation")], [pennants.length > 0, "pennant", t("incorrect response")],
+    [!actions.every(isRandom), "action", t("action")], [actions.some(isRandom), "random", t("random fault")],
+  ];
+  useEffect(() => {
+    entries.value = shown.filter(([isShown]) => isShown).map(([, mark, title]) => ({ mark, title }));
+  }, shown.map(([isShown]) => isShown));
   const at = ({ at_ns }) => ({ left: `${100 * shareOf(span, at_ns)}%` });
   return html`<div class="timeline-marks" ref=${row}>
     ${actions.map((group, index) => {
       const words = listed(group, (action) => actionAt(desk.system, action, desk.duration_ns));
-      return html`<button type="button" class=${`timeline-mark ${group.every(({ by }) => by) ? "by-chance" : ""} ${group.length > 1 ? "several" : ""}`} key=${`a${index}`}
+      return html`<button type="button" class=${`timeline-mark ${isRandom(group) ? "by-chance" : ""} ${group.length > 1 ? "several" : ""}`} key=${`a${index}`}
         aria-label=${words} title=${words} tabindex="-1" style=${at(group[0])} onClick=${() => desk.seek(group[0].at_ns)}></button>`;
     })}
     ${flags.map(([flag, ...others], index) => html`<a class="timeline-flag" key=${`f${index}`} href=${desk.linkTo(flag.at_ns, { why: flag.event })}
       aria-label=${t("Violated at {time}: {words}", { time: moment(flag.at_ns, desk.duration_ns), words: flag.words })} title=${listed([flag, ...others], ({ words }) => words)}
       style=${at(flag)} onClick=${(event) => lead(event, desk, flag)}></a>`)}
-    <${HistoryFlags} desk=${desk} run=${run} at=${at} apart=${apart} />
+    <${HistoryFlags} desk=${desk} flags=${pennants} at=${at} />
   </div>`;
 }
+
+const isRandom = (actions) => actions.every(({ by }) => by);
 
 /** The visible markers in groups, by time. A group is drawn at its first marker, at least `gap` (a share of the span) after the previous one. */
 function clustered(markers, span, gap) {
@@ -86,9 +103,8 @@ function listed(group, describe) {
 }
 
 /** What went wrong with what the clients saw: pennants that open the history where it shows. One of them is reached by Tab, the others by arrows. */
-function HistoryFlags({ desk, run, at, apart }) {
+function HistoryFlags({ desk, flags, at }) {
   const { anomalies } = desk.kernel;
-  const flags = apart((anomalies && run.summary?.flags) || [], APART_PX.pennant).map(([first]) => first);
   const walk = (event) => {
     const step = { ArrowRight: "nextElementSibling", ArrowLeft: "previousElementSibling" }[event.key];
     if (!step) return;
@@ -162,7 +178,7 @@ function useDrag(desk, track) {
   };
 }
 
-function useDrawing(desk, track) {
+function useDrawing(desk, track, entries) {
   const [size, setSize] = useState([0, 0]);
   const [theme, setTheme] = useState(readTheme);
   const lanes = desk.lanes.value;
@@ -189,10 +205,11 @@ function useDrawing(desk, track) {
     return () => stops.forEach((stop) => stop());
   }, stores);
   useEffect(() => {
-    if (size[0] > 0) draw(track.current.querySelector("canvas"), size, lanes, theme, desk);
+    if (size[0] > 0) entries.value = draw(track.current.querySelector("canvas"), size, lanes, theme, desk);
   }, [size, theme, version, span, ...stores]);
 }
 
+/** Returns the legend entries of what it has drawn. */
 function draw(canvas, [width, height], lanes, theme, desk) {
   const { duration_ns, kernel } = desk;
   const span = desk.span.peek();
@@ -204,12 +221,22 @@ function draw(canvas, [width, height], lanes, theme, desk) {
   context.save();
   clipToReceived(context, lanes, x, height);
   drawKey(context, lanes, x, [top, foot], theme, desk);
-  drawFailed(context, lanes, [top, foot], width, theme, desk);
-  drawBands(context, lanes, x, [top, foot], band, theme, kernel);
+  const hasFailures = drawFailed(context, lanes, [top, foot], width, theme, desk);
+  const [bands, colours] = [kernel.bands(lanes[0].store), kernel.bandColours(theme)];
+  drawBands(context, bands, x, [top, foot], band, colours);
   context.restore();
   drawScale(context, x, foot, width, theme, span, duration_ns);
   const { branch_at_ns: branch } = lanes[0].run;
   if (branch !== null && branch !== undefined) drawBranch(context, x(branch), foot, theme);
+  const kinds = new Set(bands.filter(({ from_ns, until_ns }) => until_ns >= span.from_ns && from_ns <= span.until_ns).map(({ kind }) => kind));
+  return [
+    ...[...kinds].map((kind) => ({ mark: HATCHED[kind] ? "hatched" : "band", title: bandTitle(kind), colour: colours[kind] })),
+    ...(hasFailures ? [{ mark: "failures", title: lanes[0].store.segments()[0]?.tables.samples.lost ? t("lost messages") : t("failures") }] : []),
+  ];
+}
+
+function bandTitle(kind) {
+  return { slow: t("slow"), slow_disk: t("slow disk"), skewed: t("clock skew"), cut: t("network partition"), link: t("degraded link") }[kind] ?? stateWord(kind);
 }
 
 function drawReceived(context, lanes, x, [top, foot], width, theme) {
@@ -228,7 +255,7 @@ function clipToReceived(context, lanes, x, height) {
   context.clip();
 }
 
-/** What failed in all lanes, as red bars: as high as its share of the most that was ever sent. */
+/** What failed in all lanes, as red bars: as high as its share of the most that was ever sent. Returns whether there are any. */
 function drawFailed(context, lanes, [top, foot], width, theme, { kernel: { density }, duration_ns, span }) {
   const { from_ns, until_ns } = span.peek();
   const closer = duration_ns / (until_ns - from_ns);
@@ -238,17 +265,19 @@ function drawFailed(context, lanes, [top, foot], width, theme, { kernel: { densi
   const room = foot - top - 3;
   const step = (width * closer) / bins;
   const before = from_ns / duration_ns * bins;
+  let drawn = false;
   context.fillStyle = theme.failed;
   for (let bin = Math.floor(before); bin < Math.min(bins, before + bins / closer); bin += 1) {
     const count = found.reduce((sum, { failed }) => sum + failed[bin], 0) / lanes.length;
     const high = Math.min(room, Math.max(3, (room * count) / most));
     if (count > 0) context.fillRect((bin - before) * step, foot - high, Math.max(1.5, step), high);
+    drawn ||= count > 0;
   }
+  return drawn;
 }
 
-function drawBands(context, lanes, x, [top, foot], height, theme, kernel) {
-  const colours = kernel.bandColours(theme);
-  for (const band of packBands(kernel.bands(lanes[0].store), BAND_ROWS)) {
+function drawBands(context, bands, x, [top, foot], height, colours) {
+  for (const band of packBands(bands, BAND_ROWS)) {
     const y = band.row * (height + 1);
     const box = { x: x(band.from_ns), y, width: Math.max(2, x(band.until_ns) - x(band.from_ns)), height };
     context.fillStyle = colours[band.kind];

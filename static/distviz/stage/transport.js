@@ -1,7 +1,7 @@
 // The transport bar: play, step, speed, the time, and the scrubber above them.
 
 import { moment, speed as speedText } from "../lib/format.js";
-import { computed, html, useMemo } from "../lib/html.js";
+import { computed, html, signal, useMemo } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { AUTO, MAX, SPEEDS } from "../trace/clock.js";
@@ -9,17 +9,19 @@ import { StoryMarks } from "../story/marks.js";
 import { isGoing } from "./run_progress.js";
 import { CutSlider } from "./partition_slider.js";
 import { KeyValue } from "./key_measure.js";
-import { Timeline } from "./timeline.js";
+import { Timeline, TimelineLegend } from "./timeline.js";
 import { ZoomButtons } from "./timeline_span.js";
 
 export function Transport({ desk, acting }) {
+  const legend = useMemo(() => ({ drawn: signal([]), marked: signal([]) }), []);
   return html`<section class="transport" inert=${desk.blank} aria-label=${t("Playback")}>
     <${StoryMarks} desk=${desk} />
-    <${Timeline} desk=${desk} />
+    <${Timeline} desk=${desk} legend=${legend} />
     <div class="transport-bar">
       <${Buttons} desk=${desk} />
       <${Time} desk=${desk} acting=${acting} />
       <${KeyValue} desk=${desk} />
+      <${TimelineLegend} legend=${legend} />
       <${ZoomButtons} desk=${desk} />
       <${CutSlider} desk=${desk} acting=${acting} />
       <${Speed} desk=${desk} />
