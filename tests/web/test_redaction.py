@@ -95,6 +95,19 @@ def test_branch_of_shared_run_is_redacted(owner, visitor, replaying):
 
 
 @pytest.mark.proof
+def test_lanes_that_replace_the_recording_stay_redacted(owner, visitor, replaying):
+    _run, comparison = replaying
+    service.set_visibility(comparison, "unlisted", owner.who, confirmed=True)
+    comparison.runs.update(lane_title=LOG)
+    lane = {"lane": 0, "config": {"arrivals": {"law": "poisson", "rate_per_s": 5}, "service": {"law": "exponential", "mean_ms": 10}}}
+    made = visitor.post(f"/api/comparisons/{comparison.pk}/lanes/", {"lanes": [lane, lane]}, "application/json")
+    assert made.status_code == 201, made.content
+    assert secrets_in(unpacked(made)) == []
+    Recording.objects.all().delete()
+    assert secrets_in(unpacked(visitor.get(made.json()["url"]))) == []
+
+
+@pytest.mark.proof
 def test_owners_html_export_is_redacted(owner, replaying):
     answer = owner.get(f"/api/runs/{replaying[0].pk}/file.html?confirm=true")
     assert answer.status_code == 200 and secrets_in(unpacked(answer)) == []

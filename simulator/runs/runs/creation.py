@@ -22,6 +22,7 @@ from simulator.runs.models import UNFINISHED, Comparison, Run, Scenario, State
 from simulator.runs.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.quota import needs_quota
+from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.runs.recordings.storage import has_large_inputs, inputs_for
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.sharing import borrow, release, share
@@ -118,10 +119,14 @@ class LaneChange(TypedDict):
 
 
 def change_lanes(comparison: Comparison, changes: Sequence[LaneChange], who: Who) -> Comparison:
-    """A new private comparison with one lane for each of `changes`. It has the scenario, seed and actions of `comparison`."""
+    """A new private comparison with one lane for each of `changes`. It has the scenario, seed and actions of `comparison`.
+
+    The copy is redacted for `who`: a lane that stops replaying a private recording would no longer be redacted when it is shown.
+    """
     needs_create(who)
     lanes = list(comparison.runs.order_by("lane"))
-    made = Comparison(title=comparison.title, document=comparison.document, scenario=comparison.scenario, **who.marks())
+    copied = redact({"title": comparison.title, "document": comparison.document}, comparison, who)
+    made = Comparison(**copied, scenario=comparison.scenario, **who.marks())
     _begin_all([_changed_lane(lanes, change, number, made, who) for number, change in enumerate(changes)], who, made)
     return made
 
@@ -132,9 +137,9 @@ def _changed_lane(lanes: Sequence[Run], change: LaneChange, number: int, compari
         field = f"lanes.{number}.lane"
         raise Mistake(field, Phrase(N_("{field} must be a lane number from 0 to {last}."), field=field, last=len(lanes) - 1))
     source = lanes[change["lane"]]
-    document = with_config(parse(source.document), change["config"], f"lanes.{number}.config")
+    document = with_config(parse(redacted_document(source, who)), change["config"], f"lanes.{number}.config")
     return _new(document, who, source.seed, checked_journal(document, source.journal), scenario=comparison.scenario,
-                comparison=comparison, lane=number, lane_title=change.get("title", source.lane_title))
+                comparison=comparison, lane=number, lane_title=change.get("title", redact(source.lane_title, source, who)))
 
 
 def checked_journal(document: ScenarioDocument, journal: Iterable[dict]) -> list[Action]:
