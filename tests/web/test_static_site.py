@@ -1,5 +1,7 @@
 """`distviz export-site`. These tests have no database, which the command must not need."""
 
+import errno
+import json
 import re
 from html import unescape
 from urllib.parse import urlsplit
@@ -7,9 +9,11 @@ from urllib.parse import urlsplit
 import pytest
 from django.core.management import CommandError, call_command
 
-from simulator.runs.course import content
+from simulator.runs.course import content, live
+from simulator.scenarios.concepts import concepts
+from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
-from simulator.web.course.site import Site
+from simulator.web.course.site import DRAFT, Site
 
 pytestmark = pytest.mark.proof
 
@@ -43,9 +47,37 @@ def test_exporting_again_gives_the_same_files_and_keeps_the_users_own(tmp_path):
     export(tmp_path)
     first = files(tmp_path)
     (tmp_path / "CNAME").write_text("course.example.org")
-    (tmp_path / "en" / "concept-removed.html").write_text("stale")
+    for stale in (tmp_path / "en", tmp_path / DRAFT / "en"):  # of an earlier version, and of an export that was killed
+        stale.mkdir(parents=True, exist_ok=True)
+        (stale / "concept-removed.html").write_text("stale")
     export(tmp_path)
     assert files(tmp_path) == first | {"CNAME": b"course.example.org"}
+
+
+@pytest.mark.parametrize(("failure", "message"), [
+    (KeyboardInterrupt(), "was interrupted"), (OSError(errno.ENOSPC, "No space left"), r"Cannot export to /.+: No space left\.")])
+def test_a_failed_export_keeps_the_earlier_one(tmp_path, monkeypatch, failure, message):
+    def fail(_run):
+        raise failure
+
+    export(tmp_path)
+    first = files(tmp_path)
+    monkeypatch.setattr(live, "question_trace", fail)
+    with pytest.raises((CommandError, KeyboardInterrupt), match=message):
+        call_command("export-site", str(tmp_path))
+    assert files(tmp_path) == first
+
+
+def test_a_scenario_leads_back_to_the_concept_that_opened_it(tmp_path):
+    scenario = library.page(CONCEPT).scenarios[0]
+    Site(tmp_path).write([CONCEPT], [scenario], lambda done, total: None)
+    for language, title in (("en", concepts()[CONCEPT].terms.en[0]), ("zh-hans", concepts()[CONCEPT].terms.zh_hans[0])):
+        concept, stage = ((tmp_path / language / f"{name}.html").read_text(encoding="utf-8")
+                          for name in (f"concept-{CONCEPT}", f"scenario-{scenario}"))
+        assert f'href="scenario-{scenario}.html?concept={CONCEPT}"' in concept
+        offers = json.loads(re.search(r'<script id="page-data"[^>]*>(.*?)</script>', stage, re.DOTALL)[1])["offers"]
+        assert offers[CONCEPT]["concept"] == {"key": CONCEPT, "title": title, "url": f"concept-{CONCEPT}.html"}
+        assert offers[""]["concept"] is None
 
 
 def test_the_server_page_links_to_the_given_server_and_source(tmp_path):
@@ -65,13 +97,25 @@ def test_other_peoples_files_are_never_replaced(tmp_path, target):
     assert files(tmp_path) == {"static/notes.txt": b"mine"}
 
 
-def test_a_server_must_be_a_web_address(tmp_path):
-    with pytest.raises(CommandError, match="must begin with https://"):
-        call_command("export-site", str(tmp_path), "--server", "javascript:alert(1)")
+def test_a_folder_that_cannot_be_created_is_reported(tmp_path):
+    (tmp_path / "file").touch()
+    with pytest.raises(CommandError, match=r"Cannot export to .+/file/site: Not a directory\."):
+        call_command("export-site", str(tmp_path / "file" / "site"))
+
+
+@pytest.mark.parametrize(("url", "message"), [
+    ("javascript:alert(1)", "must begin with https://"), ("https://ada:secret@example.org/", "password"),
+    *((url, "valid URL") for url in ("https://:80", "http://[", "http://lab:port", "https://a b", "https://a/\n", "https://a/\udcff"))])
+@pytest.mark.parametrize("option", ["--server", "--source"])
+def test_a_link_must_be_a_web_address(tmp_path, monkeypatch, option, url, message):
+    monkeypatch.setattr(Site, "write", lambda *_arguments: [])
+    call_command("export-site", str(tmp_path), option, "http://lab:8000")
+    with pytest.raises(CommandError, match=message):
+        call_command("export-site", str(tmp_path), option, url)
 
 
 def test_the_command_exports_every_concept_and_scenario(tmp_path, monkeypatch):
     asked = []
-    monkeypatch.setattr(Site, "write", lambda _site, concepts, scenarios, _report: asked.extend([set(concepts), set(scenarios)]))
+    monkeypatch.setattr(Site, "write", lambda _site, pages, scenarios, _report: asked.extend([set(pages), set(scenarios)]) or [])
     call_command("export-site", str(tmp_path))
     assert asked == [set(content.concept_keys()), set(builtin())]

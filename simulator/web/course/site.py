@@ -9,7 +9,8 @@
 import json
 import shutil
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from django.conf import settings
@@ -29,6 +30,9 @@ LINKS = SiteLinks()
 MARKER = "distviz-site.json"
 """Marks a folder as an export, which a later export may replace."""
 
+DRAFT = ".distviz-export"
+"""The subfolder in which an export is written before it is moved into place."""
+
 PLAIN_NAMES = {"staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"}}
 
 
@@ -44,9 +48,31 @@ class Site:
     server: str = ""
     source: str = ""
 
-    def write(self, concepts: Sequence[str], scenarios: Sequence[str], report: Callable[[int, int], None]) -> None:
-        """Write the site with these concept pages and scenarios. `report(done, total)` is called after each of them."""
-        self._clear()
+    def write(self, concepts: Sequence[str], scenarios: Sequence[str], report: Callable[[int, int], None]) -> list[int]:
+        """Write the site with these concept pages and scenarios, and return the sizes of its files in bytes.
+
+        `report(done, total)` is called after each of them. An earlier export stays intact until the new one is complete.
+        """
+        self._require_replaceable()
+        draft = replace(self, folder=self.folder / DRAFT)
+        shutil.rmtree(draft.folder, ignore_errors=True)  # left by an export that was killed
+        try:
+            draft._write_files(concepts, scenarios, report)
+            sizes = [path.stat().st_size for path in draft.folder.rglob("*") if path.is_file()]
+            self._publish(draft.folder)
+        finally:
+            shutil.rmtree(draft.folder, ignore_errors=True)
+        return sizes
+
+    def _require_replaceable(self) -> None:
+        """Hidden files, such as a Git repository, do not make a folder occupied."""
+        if self.folder.exists() and not (self.folder / MARKER).is_file():
+            visible = [path for path in self.folder.iterdir() if not path.name.startswith(".")] if self.folder.is_dir() else [self.folder]
+            if visible:
+                raise OccupiedError(self.folder)
+
+    def _write_files(self, concepts: Sequence[str], scenarios: Sequence[str], report: Callable[[int, int], None]) -> None:
+        self._write(MARKER, json.dumps({"format": "distviz-site/1"}).encode())
         self._copy_static()
         with override_settings(STORAGES=settings.STORAGES | PLAIN_NAMES):
             for _language in _languages():
@@ -57,16 +83,13 @@ class Site:
                 report(done, len(work))
         self._write("index.html", render_to_string("course/site_index.html").encode())
 
-    def _clear(self) -> None:
-        """Remove what an earlier export wrote. Other files beside it, such as a host's settings, stay."""
-        if self.folder.exists() and not (self.folder / MARKER).is_file():
-            visible = [path for path in self.folder.iterdir() if not path.name.startswith(".")] if self.folder.is_dir() else [self.folder]
-            if visible:
-                raise OccupiedError(self.folder)
-        for name in ("static", "traces", *dict(settings.LANGUAGES)):
-            if (self.folder / name).exists():
-                shutil.rmtree(self.folder / name)
-        self._write(MARKER, json.dumps({"format": "distviz-site/1"}).encode())
+    def _publish(self, draft: Path) -> None:
+        """Swap the entries of `draft` with those of an earlier export. Other files, such as a host's settings, stay."""
+        (draft / MARKER).replace(self.folder / MARKER)  # first, so that the next export accepts a half-swapped folder
+        for new in sorted(draft.iterdir()):
+            with suppress(FileNotFoundError):
+                (self.folder / new.name).rename(draft / f"old-{new.name}")
+            new.rename(self.folder / new.name)
 
     def _copy_static(self) -> None:
         for finder in finders.get_finders():
@@ -109,9 +132,9 @@ class Site:
         path.write_bytes(data)
 
 
-def write_all(site: Site, report: Callable[[int, int], None]) -> None:
-    """Write every concept page and built-in scenario."""
-    site.write(content.concept_keys(), [key for keys in content.scenario_keys().values() for key in keys], report)
+def write_all(site: Site, report: Callable[[int, int], None]) -> list[int]:
+    """`Site.write` for every concept page and built-in scenario."""
+    return site.write(content.concept_keys(), [key for keys in content.scenario_keys().values() for key in keys], report)
 
 
 def _languages() -> Iterator[str]:

@@ -1,5 +1,6 @@
 """Writes the course and the built-in scenarios as a static site. Needs no service or database."""
 
+import os
 from argparse import ArgumentParser, ArgumentTypeError
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -21,17 +22,18 @@ class Command(BaseCommand):
         parser.add_argument("--source", type=_url, metavar="URL", help="where readers can download distviz")
 
     def handle(self, *args: object, folder: str, server: str | None = None, source: str | None = None, **options: object) -> None:
-        """Write the site. Raises CommandError if the folder cannot be used."""
+        """Write the site. Raises CommandError if the folder cannot be used, and on Ctrl-C."""
         from simulator.web.course import site  # not for --help: this loads every system
 
-        target = Path(folder).expanduser()
+        target = Path(os.path.expanduser(folder))  # Path.expanduser raises for an unknown ~user
         try:
-            site.write_all(site.Site(target, server or "", source or ""), self._report)
+            sizes = site.write_all(site.Site(target, server or "", source or ""), self._report)
         except site.OccupiedError:
             raise CommandError(f"{target} is neither an empty folder nor an earlier export. Choose another folder.") from None
         except OSError as error:
-            raise CommandError(f"{error.filename}: {error.strerror}.") from None
-        sizes = [path.stat().st_size for path in target.rglob("*") if path.is_file()]
+            raise CommandError(f"Cannot export to {target}: {error.strerror or error}.") from None
+        except KeyboardInterrupt:
+            raise CommandError("The export was interrupted. Run the command again to start over.", returncode=130) from None
         self.stdout.write(f"Wrote {len(sizes):,} files ({sum(sizes) / 1e6:.0f} MB) to {target}.\n"
                           "Upload the folder to a web host, or preview it by running `python3 -m http.server` in it.")
 
@@ -42,7 +44,15 @@ class Command(BaseCommand):
 
 
 def _url(text: str) -> str:
-    parts = urlsplit(text)
-    if parts.scheme not in ("http", "https") or not parts.netloc:
+    if not text.lower().startswith(("http://", "https://")):
         raise ArgumentTypeError("must begin with https:// or http://")
+    try:
+        parts = urlsplit(text)
+        valid = parts.hostname and parts.port != 0 and text.isprintable() and " " not in text
+    except ValueError:
+        valid = False
+    if not valid:
+        raise ArgumentTypeError("must be a valid URL without spaces, such as https://example.org/")
+    if parts.username is not None:
+        raise ArgumentTypeError("must not contain a user name or password, which the site would publish")
     return text
