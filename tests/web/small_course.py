@@ -12,13 +12,13 @@ from simulator.scenarios.course import library
 
 CHAPTERS = {
     "balancing": (["load-balancing", "tail-latency"], "slow-server"),
-    "agreement": (["paxos", "raft", "consensus"], "raft-two-leaders"),
+    "agreement": (["paxos", "raft"], "raft-two-leaders"),
     "copies": (["quorum"], "store-quorums")}
 PAGES = {
     "balancing": {"load-balancing": ["calm", "one-slow-server"], "tail-latency": ["one-slow-server"], "maglev": ["calm"]},
     "agreement": {"paxos": ["paxos-duel"], "raft": ["raft-isolated-leader", "calm"]},
     "copies": {"quorum": ["store-sequential"]}}
-"""The scenarios of each page. `maglev` is optional, and `consensus` has no page. The right answer is always "yes"."""
+"""The scenarios of each page. `maglev` is optional. The right answer is always "yes"."""
 
 
 def _both(text: str) -> dict[str, str]:

@@ -11,6 +11,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 
+from simulator.runs import Mistake
 from simulator.runs.access import Who
 from simulator.runs.course import classes, service
 from simulator.runs.models import Answer, CourseClass, Membership
@@ -105,6 +106,9 @@ def test_a_chapter_is_overdue_once_its_day_has_ended_everywhere(teacher, join, m
     monkeypatch.setattr(timezone, "now", lambda: datetime(2030, 3, 2, hour, 30, tzinfo=UTC))
     teacher.force_login(CourseClass.objects.get().owner)
     assert table(teacher)[1][4:] == ["0/2 overdue" if overdue else "0/2", "0/1"]
+    teacher.post(f"{teacher.link}join/")
+    chapters = teacher.get("/learn/").content.decode().split(" data-chapter>")[1:]
+    assert ["chapter-overdue" in chapter for chapter in chapters] == [overdue, False, False]
 
 
 def test_200_learners_match_a_recount_and_need_no_more_queries(teacher, join, person):
@@ -138,6 +142,9 @@ def test_names_stay_text_in_the_page_and_the_csv(teacher, join):
     assert teacher.get(teacher.csv).content.startswith(b"\xef\xbb\xbf")
     assert [line["name"] for line in exported(teacher)] == ["'=1+1", 'O"Neil, <b>Pat</b>', "王小明"]
     assert "<b>Pat" not in teacher.get(teacher.link).content.decode()
+    join("a;=1+1")
+    cells = [cell for line in csv.reader(teacher.get(teacher.csv).content.decode().splitlines(), delimiter=";") for cell in line]
+    assert not [cell for cell in cells if cell.startswith("=")], "Excel splits at semicolons in many locales"
 
 
 @pytest.mark.parametrize("name", ["", "  ", "x" * 81, "a\0b"])
@@ -159,15 +166,29 @@ def test_nobody_but_the_teacher_sees_or_changes_the_class(teacher, join, visitor
         assert "Spring" in shown and "Secret Name" not in shown
 
 
-def test_a_learner_who_joins_twice_and_signs_in_is_one_row(teacher, join, person):
+def test_a_learner_who_joins_twice_and_signs_in_is_one_row(teacher, join, person, boss, monkeypatch):
     answer(join(user=person("ada")), "quorum", "no")
     browser = join("Ada")
     answer(browser, "quorum", "yes")
     answer(browser, "tail-latency", "yes")
     browser.post("/accounts/login/", {"username": "ada", "password": "secret"})
     assert [(line["name"], line["account"], line["answered"], line["right"]) for line in exported(teacher)] == [("Ada", "ada", "2", "1")]
-    teacher.post(f"{teacher.link}remove/", {"learner": Membership.objects.first().pk})
-    assert exported(teacher) == []
+    monkeypatch.setattr(classes, "MAX_LEARNERS", 2)
+    join("Bob")
+    assert [row.learners for row in teacher.get("/classes/").context["taught"]] == [2]
+    assert '"field-learners">2<' in boss.get("/admin/runs/courseclass/").content.decode()
+    teacher.post(f"{teacher.link}remove/", {"learner": Membership.objects.filter(name="Ada").first().pk})
+    assert [line["name"] for line in exported(teacher)] == ["Bob"]
+
+
+def test_a_class_that_was_deleted_during_the_request_stays_deleted(teacher, visitor):
+    stale = CourseClass.objects.select_related("owner").get()
+    teacher.post(f"{teacher.link}delete/")
+    with pytest.raises(Mistake, match="has been deleted"):
+        service.join_class(stale, who_of(visitor), "Ada")
+    with pytest.raises(Mistake, match="has been deleted"):
+        service.save_class(Who(stale.owner), "Spring", None, {"copies": None}, stale)
+    assert not CourseClass.objects.exists()
 
 
 def test_editing_keeps_the_link_and_deleting_keeps_the_progress(teacher, join):

@@ -69,6 +69,17 @@ def test_the_editor_names_the_classes_that_a_change_affects(boss, person):
 
 
 @small
+@pytest.mark.parametrize("from_list", [False, True])
+def test_deleting_the_sites_course_names_the_classes_that_it_affects(boss, person, from_list):
+    course = course_of("Site", is_default=True, copies=["quorum"], agreement=["raft"])
+    service.save_class(Who(person()), "Spring", None, {"copies": None, "agreement": None})
+    address = "/admin/runs/course/" if from_list else f"/admin/runs/course/{course.pk}/delete/"
+    response = boss.post(address, {"post": "yes", "action": "delete_selected", "_selected_action": course.pk}, follow=True)
+    assert "the class “Spring”: Agreement. " in response.content.decode()
+    assert service.course_outline(None) == service.builtin_outline()
+
+
+@small
 def test_the_class_form_links_to_the_editor_of_its_course(boss, visitor):
     def link(address: str) -> str:
         return boss.get(address).content.decode().split('">Reorder or trim')[0].rsplit('"', 1)[-1]

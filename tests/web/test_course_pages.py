@@ -7,7 +7,10 @@ from html import unescape
 
 import pytest
 
+from simulator.engine.compiled import NotCompiled
 from simulator.runs import codec
+from simulator.runs.course import live
+from simulator.runs.deduplication.single_flight import SingleFlight
 from simulator.runs.models import Comparison, Run
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.content import in_language
@@ -69,6 +72,19 @@ def test_the_live_picture_is_the_scenarios_own_run_and_stores_nothing(client, se
     assert not Run.objects.exists()
 
 
+def test_a_live_picture_that_fails_is_not_cached(client, monkeypatch):
+    def not_compiled(_run):
+        raise NotCompiled
+
+    monkeypatch.setattr(live, "_traces", SingleFlight(1))
+    url = data_of(client.get("/learn/leader-election/"))["traces"][0]
+    with monkeypatch.context() as broken:
+        broken.setattr(live.worker, "prepare", not_compiled)
+        response = client.get(url)
+    assert (response.status_code, response.get("Cache-Control")) == (503, None)
+    assert client.get(url).status_code == 200
+
+
 @pytest.mark.parametrize("path", ["/learn/nothing/", "/learn/nothing/trace/0/", "/learn/leader-election/trace/2/"])
 def test_unknown_concepts_and_lanes_are_not_found(client, path):
     assert client.get(path).status_code == 404
@@ -90,6 +106,7 @@ def test_a_listed_scenario_opens_with_the_way_back_to_its_concept(client):
     scenario = library.page("raft").scenarios[0]
     data = data_of(client.post("/learn/raft/start/", {"scenario": scenario}, follow=True))
     assert (data["story_of"], data["concept"]["url"]) == (scenario, "/learn/raft/")
+    assert client.post("/learn/raft/start/", {"scenario": "calm"}).status_code == 404
 
 
 def test_a_visitor_who_may_not_create_runs_is_asked_to_sign_in(client, settings):

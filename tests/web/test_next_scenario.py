@@ -40,7 +40,7 @@ def test_every_builtin_scenario_leads_on_to_a_challenge_or_through_its_system():
     ("paxos-duel", "", Step("scenario", "raft-isolated-leader")),
     ("raft-isolated-leader", "", Step("challenge", "raft-two-leaders")),  # "calm" came earlier
     ("raft-isolated-leader", "raft", Step("scenario", "calm", "raft")),
-    ("calm", "raft", Step("challenge", "raft-two-leaders")),  # "consensus" has no page
+    ("calm", "raft", Step("challenge", "raft-two-leaders")),
     ("one-slow-server", "load-balancing", Step("concept", "tail-latency")),
     ("calm", "maglev", Step("challenge", "zone-loss")),  # an optional concept
     ("calm", "paxos", Step("scenario", "one-slow-server")),  # not on that page

@@ -23,14 +23,15 @@ def classes_by_chapter(course: Course) -> dict[str, list[str]]:
     return dict(found)
 
 
-def assigned_now(course: Course) -> dict[UUID, Assigned]:
-    """What is assigned, according to the database, to each class that saving `course` can affect."""
-    outlines = {None: course_outline(None), course.pk: course_outline(Course.objects.filter(pk=course.pk).first())}
+def assigned_now(course: Course | None) -> dict[UUID, Assigned]:
+    """What is assigned, according to the database, to each class of `course` or of the site's course."""
+    key = course.pk if course else None
+    outlines = {None: course_outline(None), key: course_outline(Course.objects.filter(pk=key).first())}
     return {row.pk: {chapter.key: frozenset(chapter.concepts) for chapter in outlines[row.course_id].chapters
                      if chapter.key in row.assigned} for row in _classes(course)}
 
 
-def changed_classes(course: Course, before: Mapping[UUID, Assigned]) -> list[tuple[str, list[str]]]:
+def changed_classes(course: Course | None, before: Mapping[UUID, Assigned]) -> list[tuple[str, list[str]]]:
     """The title and the changed chapters of each class whose table differs from `before`, a result of `assigned_now`."""
     after = assigned_now(course)
     changes = [(row.title, [key for key in row.assigned if before[row.pk].get(key) != after[row.pk].get(key)])
@@ -38,7 +39,7 @@ def changed_classes(course: Course, before: Mapping[UUID, Assigned]) -> list[tup
     return [(title, chapters) for title, chapters in changes if chapters]
 
 
-def _classes(course: Course) -> QuerySet[CourseClass]:
+def _classes(course: Course | None) -> QuerySet[CourseClass]:
     """The classes of `course`, and those that follow the site's course."""
-    found: QuerySet[CourseClass] = CourseClass.objects.filter(Q(course=None) | Q(course_id=course.pk)).order_by("title")
+    found: QuerySet[CourseClass] = CourseClass.objects.filter(Q(course=None) | Q(course_id=course and course.pk)).order_by("title", "pk")
     return found

@@ -82,8 +82,8 @@ def class_progress(course_class: CourseClass, who: Who) -> ClassProgress:
     keys = aliases(*(key for key in members if isinstance(key, str)))
     theirs = Q(owner__in=[key for key in members if isinstance(key, int)]) | Q(owner=None, session_key__in=sorted(keys))
     answers: dict[Owner, dict[str, str]] = defaultdict(dict)
-    for owner_id, key, concept, choice in Answer.objects.filter(theirs).order_by(*LATEST_FIRST).values_list(
-            "owner", "session_key", "concept", "choice"):
+    given = Answer.objects.filter(theirs, concept__in=[concept for chapter in chapters for concept in chapter.concepts])
+    for owner_id, key, concept, choice in given.order_by(*LATEST_FIRST).values_list("owner", "session_key", "concept", "choice"):
         answers[_owner(owner_id, key)][concept] = choice
     solved: dict[Owner, set[str]] = defaultdict(set)
     for owner_id, key, challenge in Try.objects.filter(theirs, met=True).values_list("owner", "session_key", "challenge__key").distinct():

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import date
 
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Count, Q, QuerySet
 
 from simulator.engine.words import N_
 from simulator.runs import Forbidden, Mistake, Phrase
@@ -43,7 +43,10 @@ def save_class(who: Who, title: str, course: Course | None, assigned: Mapping[st
     saved = existing or CourseClass(visibility=Visibility.UNLISTED, **who.marks())
     saved.title, saved.course = title, course
     saved.assigned = {key: due.isoformat() if due else None for key, due in assigned.items()}
-    saved.save()
+    with transaction.atomic():
+        if existing:
+            _lock(existing)
+        saved.save()
     return saved
 
 
@@ -51,6 +54,12 @@ def delete_class(course_class: CourseClass, who: Who) -> None:
     """Delete a class and its memberships. The learners keep their progress."""
     require_teacher(course_class, who)
     course_class.delete()
+
+
+def with_learner_count(classes: QuerySet[CourseClass]) -> QuerySet[CourseClass]:
+    """The classes, newest first, each with `learners`. A learner who joined twice and then signed in has two memberships."""
+    visitors = Count("memberships__session_key", distinct=True, filter=Q(memberships__owner=None))
+    return classes.annotate(learners=Count("memberships__owner", distinct=True) + visitors).order_by("-created")
 
 
 def memberships(who: Who) -> QuerySet[Membership]:
@@ -64,8 +73,9 @@ def join_class(course_class: CourseClass, who: Who, name: str = "") -> Membershi
     needs_create(who)
     name = name_of(who, name)
     with transaction.atomic():
+        _lock(course_class)
         mine(who, course_class.memberships.all()).delete()
-        if course_class.memberships.count() >= MAX_LEARNERS:
+        if with_learner_count(CourseClass.objects.all()).get(pk=course_class.pk).learners >= MAX_LEARNERS:
             raise Mistake("class", Phrase(N_("This class is full: it has {most} learners."), most=MAX_LEARNERS), status=409)
         joined: Membership = Membership.objects.create(course_class=course_class, name=name, **who.marks())
     return joined
@@ -82,3 +92,9 @@ def remove_learner(course_class: CourseClass, who: Who, membership_id: int) -> N
     membership = course_class.memberships.filter(pk=membership_id).first()
     if membership:
         course_class.memberships.filter(same_owner(membership)).delete()
+
+
+def _lock(course_class: CourseClass) -> None:
+    """Serialise changes to a class until the transaction ends. Raises Mistake (404) if a concurrent request has deleted it."""
+    if CourseClass.objects.select_for_update().filter(pk=course_class.pk).first() is None:
+        raise Mistake("class", N_("The class has been deleted."), status=404)

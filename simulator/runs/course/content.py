@@ -1,6 +1,8 @@
-"""The course's texts in one language, for its pages."""
+"""The course's texts in the active language, for its pages."""
 
 from dataclasses import dataclass
+
+from django.utils.translation import get_language
 
 from simulator.scenarios.challenges.library import challenges
 from simulator.scenarios.concepts import concepts
@@ -45,7 +47,7 @@ class Page:
 
 
 def concept_keys() -> list[str]:
-    """The concepts that have a page."""
+    """All concepts, chapter by chapter."""
     return list(library.chapter_keys())
 
 
@@ -57,45 +59,48 @@ def scenario_keys() -> dict[str, list[str]]:
     return found
 
 
-def term(key: str, language: str) -> Term:
-    """The glossary entry of a concept that has a page."""
+def term(key: str) -> Term:
+    """The glossary entry of a concept."""
     concept = concepts()[key]
-    own, other = in_language(concept.terms, language), in_language(concept.terms, "en" if language.startswith("zh") else "zh-hans")
-    return Term(key, own[0], other[0] if other[0] != own[0] else "", (*own[1:], *other[1:]), in_language(concept.definition, language),
+    own, other = in_language(concept.terms, _language()), in_language(concept.terms, "en" if _language().startswith("zh") else "zh-hans")
+    return Term(key, own[0], other[0] if other[0] != own[0] else "", (*own[1:], *other[1:]), in_language(concept.definition, _language()),
                 library.chapter_keys()[key])
 
 
-def chapter(key: str, language: str) -> Entry:
+def chapter(key: str) -> Entry:
     """A chapter's title and learning goal."""
     found = library.chapters()[key]
-    return Entry(key, in_language(found.title, language), in_language(found.goal, language))
+    return Entry(key, in_language(found.title, _language()), in_language(found.goal, _language()))
 
 
-def scenario(key: str, language: str) -> Entry:
+def scenario(key: str) -> Entry:
     """A built-in scenario's title and summary."""
     found = builtin()[key]
-    return Entry(key, in_language(found.title, language), in_language(found.summary, language) or "")
+    return Entry(key, in_language(found.title, _language()), in_language(found.summary, _language()) or "")
 
 
-def challenge(key: str, language: str) -> Entry:
+def challenge(key: str) -> Entry:
     """A built-in challenge's title and task."""
     found = challenges()[key]
-    return Entry(key, in_language(found.title, language), in_language(found.text, language))
+    return Entry(key, in_language(found.title, _language()), in_language(found.text, _language()))
 
 
-def page(key: str, language: str) -> Page:
+def page(key: str) -> Page:
     """The page of a concept."""
     found = library.page(key)
     asked = found.question
-    texts = {name: in_language(getattr(asked, name), language) for name in ("caption", "ask", "context", "explanation")}
+    texts = {name: in_language(getattr(asked, name), _language()) for name in ("caption", "ask", "context", "explanation")}
     question = {**asked.model_dump(include={"from_ns", "pause_ns", "until_ns", "answer"}), **texts,
-                "choices": [{"key": choice.key, "label": in_language(choice.label, language)} for choice in asked.choices]}
-    related = tuple(term(other, language) for other in found.related if other in library.chapter_keys())
-    return Page(term(key, language), question, asked.scenario, tuple(scenario(name, language) for name in found.scenarios),
-                challenge(found.challenge, language), related, found.reading)
+                "choices": [{"key": choice.key, "label": in_language(choice.label, _language())} for choice in asked.choices]}
+    return Page(term(key), question, asked.scenario, tuple(map(scenario, found.scenarios)), challenge(found.challenge),
+                tuple(map(term, found.related)), found.reading)
 
 
-def question_lanes(key: str, language: str) -> list[dict[str, object]]:
+def question_lanes(key: str) -> list[dict[str, object]]:
     """The lanes of a concept's question as {"title", "config"}; empty if it shows the scenario as it is."""
     question = library.page(key).question
-    return localized_lanes(question.resolved_lanes(builtin()[question.scenario].compare), language)
+    return localized_lanes(question.resolved_lanes(builtin()[question.scenario].compare), _language())
+
+
+def _language() -> str:
+    return get_language() or "en"

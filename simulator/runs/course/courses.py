@@ -7,8 +7,8 @@ from django.db import transaction
 
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
+from simulator.runs.course import content
 from simulator.runs.course.outlines import available_concepts, builtin_outline
-from simulator.runs.course.titles import chapter_title
 from simulator.runs.models import Course
 from simulator.scenarios.course import library
 
@@ -33,7 +33,7 @@ def validate_chapters(chapters: Sequence[ChapterEntry]) -> None:
     for entry in chapters:
         if not entry["concepts"]:
             sentence = N_("Select at least one concept in “{chapter}”, or remove the chapter.")
-            raise Mistake("chapters", Phrase(sentence, chapter=chapter_title(entry["key"])))
+            raise Mistake("chapters", Phrase(sentence, chapter=content.chapter(entry["key"]).title))
         _require_distinct_and_known(entry["concepts"], available_concepts(entry["key"]))
 
 

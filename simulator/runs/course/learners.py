@@ -31,8 +31,8 @@ def progress(who: Who) -> Progress:
 
 
 def is_right(concept: str, choice: str) -> bool:
-    """Whether `choice` is the answer on the concept's page. False if there is no such page."""
-    return concept in library.chapter_keys() and library.page(concept).question.answer == choice
+    """Whether `choice` is the answer on the concept's page."""
+    return library.page(concept).question.answer == choice
 
 
 def record_answer(who: Who, concept: str, choice: str) -> str:

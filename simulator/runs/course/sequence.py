@@ -18,15 +18,9 @@ class Step:
     concept: str = ""
 
 
-def scenarios_of(concept: str) -> tuple[str, ...]:
-    """The scenarios on a concept's page, in order. Empty if there is no such page."""
-    return library.page(concept).scenarios if concept in library.chapter_keys() else ()
-
-
 def opens(concept: str, scenario: str) -> bool:
-    """Whether a concept's page opens a scenario: from its list, or from its question."""
-    listed = scenarios_of(concept)
-    return bool(listed) and scenario in (*listed, library.page(concept).question.scenario)
+    """Whether a concept's page opens a scenario: from its list, or from its question. `concept` may be any text."""
+    return concept in library.chapter_keys() and scenario in (*library.page(concept).scenarios, library.page(concept).question.scenario)
 
 
 def after_challenge(challenge: str, course: Outline) -> Step | None:
@@ -56,13 +50,13 @@ def _course_steps(course: Outline) -> list[Step]:
     """Each chapter's scenarios, then its challenge. A scenario appears only at its first mention, so that the path has no loop."""
     steps: list[Step] = []
     for chapter in course.chapters:
-        mentioned = dict.fromkeys(Step("scenario", key) for concept in chapter.concepts for key in scenarios_of(concept))
+        mentioned = dict.fromkeys(Step("scenario", key) for concept in chapter.concepts for key in library.page(concept).scenarios)
         steps += [*(step for step in mentioned if step not in steps), Step("challenge", chapter.challenge)]
     return steps
 
 
 def _in_concept(scenario: str, concept: str, course: Outline) -> Step:
-    listed = list(dict.fromkeys(scenarios_of(concept)))
+    listed = list(dict.fromkeys(library.page(concept).scenarios))
     if scenario not in listed:  # the question's scenario
         return Step("scenario", listed[0], concept)
     if scenario != listed[-1]:
@@ -73,5 +67,5 @@ def _in_concept(scenario: str, concept: str, course: Outline) -> Step:
 
 def _after_concept(concept: str, chapter: OutlineChapter) -> Step:
     """The next concept's page, not its first scenario, whose story would give away the answer to the page's question."""
-    later = [key for key in chapter.concepts[chapter.concepts.index(concept) + 1:] if scenarios_of(key)]
+    later = chapter.concepts[chapter.concepts.index(concept) + 1:]
     return Step("concept", later[0]) if later else Step("challenge", chapter.challenge)

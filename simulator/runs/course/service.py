@@ -2,7 +2,16 @@
 
 from simulator.runs.course.class_changes import assigned_now, changed_classes, classes_by_chapter
 from simulator.runs.course.class_progress import ClassProgress, Tally, class_progress, is_past_due, tally, total
-from simulator.runs.course.classes import delete_class, join_class, leave_class, memberships, remove_learner, require_teacher, save_class
+from simulator.runs.course.classes import (
+    delete_class,
+    join_class,
+    leave_class,
+    memberships,
+    remove_learner,
+    require_teacher,
+    save_class,
+    with_learner_count,
+)
 from simulator.runs.course.courses import ChapterEntry, builtin_chapters, save_course, validate_chapters
 from simulator.runs.course.learners import Progress, is_right, progress, record_answer, record_story, reset_progress
 from simulator.runs.course.outlines import (
@@ -20,5 +29,5 @@ __all__ = [
     "builtin_chapters", "builtin_outline", "changed_classes", "class_outline", "class_progress", "classes_by_chapter", "course_outline",
     "delete_class", "is_past_due", "is_right", "join_class", "leave_class", "memberships", "outline", "progress", "record_answer",
     "record_story", "remove_learner", "require_teacher", "reset_progress", "save_class", "save_course", "tally", "total",
-    "validate_chapters",
+    "validate_chapters", "with_learner_count",
 ]

@@ -42,9 +42,8 @@ def is_concept(tag: str) -> bool:
 
 def leading_to(challenge: str) -> list[str]:
     """The concepts whose pages lead to the challenge with this key: those of the course in teaching order, then the optional ones."""
-    paged = library.chapter_keys()
-    order = [key for chapter in library.chapters().values() for key in chapter.concepts if key in paged]
-    return [key for key in dict.fromkeys((*order, *paged)) if library.page(key).challenge == challenge]
+    order = [key for chapter in library.chapters().values() for key in chapter.concepts]
+    return [key for key in dict.fromkeys((*order, *library.chapter_keys())) if library.page(key).challenge == challenge]
 
 
 def with_concepts(run: Run, data: Mapping[str, object]) -> dict[str, object]:

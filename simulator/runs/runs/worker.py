@@ -134,7 +134,7 @@ def _computed(run: Run, store: "Store") -> Callable[[], None]:
     except Limit as limit:
         store.flush()
         return partial(_finish, run, limit.state, summary=summary_for(run, playing.summary() | advice_for(run)), error=kept(limit.sentence))
-    summary = summary_for(run, playing.summary() | flagged(run, playing) | advice_for(run))
+    summary = _measured(run, playing)
     done = partial(_finish, run, State.DONE, digest=playing.digest(), older=_judged(run.older, playing))
     notes.on_limit(partial(_without_change, partial(done, summary=summary)), _time_is_up())
     return partial(done, summary=summary | predicted(run) | acted(run, playing, store, until))
@@ -168,7 +168,12 @@ def prepare(run: Run) -> play.Playing:
 
 def final_summary(run: Run, playing: play.Playing) -> dict:
     """The summary of a finished run that is not a branch."""
-    return summary_for(run, playing.summary() | flagged(run, playing) | advice_for(run)) | predicted(run)
+    return _measured(run, playing) | predicted(run)
+
+
+def _measured(run: Run, playing: play.Playing) -> dict:
+    """The part of a finished run's summary that needs no further simulation."""
+    return summary_for(run, playing.summary() | flagged(run, playing) | advice_for(run))
 
 
 def flagged(run: Run, playing: play.Playing) -> dict:

@@ -1,10 +1,11 @@
 """The admin for courses, which are edited here, and for classes, which are set up on the main site."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 
 from django import forms
 from django.contrib import admin, messages
-from django.db.models import Count, QuerySet
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -13,7 +14,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy as __
 
 from simulator.runs import Mistake
-from simulator.runs.course import service, titles
+from simulator.runs.course import content, service
 from simulator.runs.course.service import ChapterEntry
 from simulator.runs.models import Course, CourseClass
 from simulator.web.admin.challenges import Listed
@@ -60,13 +61,13 @@ class CourseForm(forms.ModelForm):
         builtin = {entry["key"]: entry["concepts"] for entry in service.builtin_chapters()}
         selected = {entry["key"]: entry["concepts"] for entry in self["chapters"].value() if entry["key"] in builtin}
         classes = service.classes_by_chapter(self.instance) if self.instance.pk else {}
-        return [{"key": key, "title": titles.chapter_title(key), "selected": key in selected, "classes": classes.get(key, []),
+        return [{"key": key, "title": content.chapter(key).title, "selected": key in selected, "classes": classes.get(key, []),
                  "concepts": _concept_rows(key, selected.get(key, builtin[key]), builtin[key])} for key in selected | builtin]
 
 
 def _concept_rows(chapter: str, selected: Sequence[str], builtin: Sequence[str]) -> list[dict[str, object]]:
     available = service.available_concepts(chapter)
-    return [{"key": key, "title": titles.concept_title(key), "selected": key in selected, "optional": key not in builtin}
+    return [{"key": key, "title": content.term(key).title, "selected": key in selected, "optional": key not in builtin}
             for key in dict.fromkeys((*selected, *available)) if key in available]
 
 
@@ -98,11 +99,27 @@ class CourseAdmin(admin.ModelAdmin):
         """Record the author of a new course, and name the classes whose tables change."""
         if not change:
             obj.author = request.user
-        before = service.assigned_now(obj)
-        service.save_course(obj, form.cleaned_data["site_default"])
-        for title, chapters in service.changed_classes(obj, before):
-            text = _("This changes the progress table of the class “{title}”: {chapters}. The learners' answers are kept.")
-            messages.warning(request, text.format(title=title, chapters=" · ".join(map(titles.chapter_title, chapters))))
+        with _naming_changed_classes(request, obj):
+            service.save_course(obj, form.cleaned_data["site_default"])
+
+    def delete_model(self, request: HttpRequest, obj: Course) -> None:
+        """Delete one course."""
+        self.delete_queryset(request, Course.objects.filter(pk=obj.pk))
+
+    def delete_queryset(self, request: HttpRequest, queryset: QuerySet[Course]) -> None:
+        """Classes that follow the site's course do not protect it. Name those whose tables change."""
+        with _naming_changed_classes(request, None):
+            queryset.delete()
+
+
+@contextmanager
+def _naming_changed_classes(request: HttpRequest, course: Course | None) -> Iterator[None]:
+    """Warn about each class of `course`, or of the site's course, whose table the block changes."""
+    before = service.assigned_now(course)
+    yield
+    for title, chapters in service.changed_classes(course, before):
+        text = _("This changes the progress table of the class “{title}”: {chapters}. The learners' answers are kept.")
+        messages.warning(request, text.format(title=title, chapters=" · ".join(content.chapter(key).title for key in chapters)))
 
 
 @admin.register(CourseClass)
@@ -116,12 +133,12 @@ class CourseClassAdmin(Listed):
 
     def get_queryset(self, request: HttpRequest) -> QuerySet[CourseClass]:
         """Count the learners."""
-        return super().get_queryset(request).annotate(learner_count=Count("memberships")).order_by("-created")
+        return service.with_learner_count(super().get_queryset(request))
 
     @admin.display(description=__("learners"))
     def learners(self, course_class: CourseClass) -> int:
         """The number of learners."""
-        return int(course_class.learner_count)
+        return int(course_class.learners)
 
     def has_add_permission(self, request: HttpRequest) -> bool:
         """Every signed-in user may create a class."""

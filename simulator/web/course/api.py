@@ -88,5 +88,6 @@ class ClassCSV(Api):
         progress = service.class_progress(find_class(id, self.who), self.who)
         response = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={  # without the BOM, Excel misreads UTF-8
             "Content-Disposition": f'attachment; filename="distviz-class-{id}.csv"', "Cache-Control": "no-store"})
-        csv.writer(response).writerows(map(cell, row) for row in csv_rows(progress))
+        # Unquoted, "a;=1" would become a formula in locales where Excel splits lines at semicolons.
+        csv.writer(response, quoting=csv.QUOTE_NONNUMERIC).writerows(map(cell, row) for row in csv_rows(progress))
         return response

@@ -12,7 +12,6 @@ from uuid import UUID
 
 from django.contrib import messages
 from django.contrib.auth.views import redirect_to_login
-from django.db.models import Count
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -21,7 +20,7 @@ from django.views.decorators.cache import never_cache
 
 from simulator.runs import Mistake, access
 from simulator.runs.access import Who
-from simulator.runs.course import service, titles
+from simulator.runs.course import content, service
 from simulator.runs.models import Course, CourseClass
 from simulator.web import lookup
 from simulator.web.course import class_table
@@ -44,7 +43,7 @@ def find_class(key: UUID, who: Who) -> CourseClass:
 def classes(request: HttpRequest) -> HttpResponse:
     """The classes that the user teaches or has joined."""
     who = remembered(request)
-    taught = access.mine(who, CourseClass.objects.select_related("course")).annotate(learners=Count("memberships")).order_by("-created")
+    taught = service.with_learner_count(access.mine(who, CourseClass.objects.select_related("course")))
     joined = list(dict.fromkeys(membership.course_class for membership in service.memberships(who)))
     return render(request, "classes/list.html", {"taught": taught, "joined": joined, "page_data": data_of(request)})
 
@@ -154,7 +153,7 @@ def _course_editor(request: HttpRequest, course: Course | None) -> str:
 def _assigned_chapters(row: CourseClass, who: Who) -> list[dict[str, object]]:
     """The assigned chapters with the progress of `who`. `start` is the first concept that they have not answered."""
     own = service.progress(who)
-    return [{"title": titles.chapter_title(chapter.key), "due": chapter.due,
+    return [{"title": content.chapter(chapter.key).title, "due": chapter.due,
              "start": next((key for key in chapter.concepts if key not in own.answers), chapter.concepts[0]),
              "cell": class_table.cell(service.tally(chapter, own.answers, own.challenges), service.is_past_due(chapter))}
             for chapter in service.class_outline(row).chapters if chapter.assigned]

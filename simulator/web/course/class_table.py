@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from django.utils.translation import gettext as _
 
-from simulator.runs.course import service, titles
+from simulator.runs.course import content, service
 from simulator.runs.course.service import ClassProgress, Tally
 
 
@@ -32,7 +32,7 @@ def table(progress: ClassProgress) -> dict[str, object]:
     cached_cell = cache(cell)  # a large class has few distinct cells
     rows = [{"learner": learner, "total": service.total(learner.chapters), "cells": list(map(cached_cell, learner.chapters, past_due))}
             for learner in progress.learners]
-    columns = [{"title": titles.chapter_title(chapter.key), "due": chapter.due,
+    columns = [{"title": content.chapter(chapter.key).title, "due": chapter.due,
                 **_summary([learner.chapters[index] for learner in progress.learners])} for index, chapter in enumerate(progress.chapters)]
     return {"rows": rows, "columns": columns, "total": service.total(tally for learner in progress.learners for tally in learner.chapters)}
 

@@ -46,17 +46,16 @@ def glossary(outline: Outline, links: ServerLinks) -> Context:
     groups: dict[str, list[Link]] = {}
     for link in terms if language.startswith("zh") else sorted(terms, key=lambda link: link.to.title.casefold()):
         assert isinstance(link.to, Term)
-        heading = content.chapter(link.to.chapter, language).title if language.startswith("zh") else link.to.title[0].upper()
+        heading = content.chapter(link.to.chapter).title if language.startswith("zh") else link.to.title[0].upper()
         groups.setdefault(heading, []).append(link)
     return _common(outline, [], links) | {"groups": list(groups.items()), "count": len(terms), "page_data": {}}
 
 
 def concept(key: str, outline: Outline, links: ServerLinks) -> Context:
     """A concept's page."""
-    language = shown.language()
-    page = content.page(key, language)
+    page = content.page(key)
     chapters = _chapters(outline, links)
-    runs = live.question_runs(key, language)
+    runs = live.question_runs(key, shown.language())
     data = display.data(runs[0], runs) | {
         "concept": key, "question": page.question,
         "traces": [links.trace(key, lane, live.trace_name(run)) for lane, run in enumerate(runs)]}
@@ -76,15 +75,13 @@ def _chapters(outline: Outline, links: ServerLinks) -> list[ChapterView]:
 
 
 def _chapter(number: int, chapter: OutlineChapter, links: ServerLinks) -> ChapterView:
-    language, known = shown.language(), set(content.concept_keys())
-    concepts = [_concept(key, links) for key in chapter.concepts if key in known]
-    challenge = Link(content.challenge(chapter.challenge, language), links.challenge(chapter.challenge))
-    about = content.chapter(chapter.key, language)
-    return ChapterView(number, about, concepts, challenge, chapter.assigned, chapter.due, is_past_due(chapter))
+    concepts = [_concept(key, links) for key in chapter.concepts]
+    challenge = Link(content.challenge(chapter.challenge), links.challenge(chapter.challenge))
+    return ChapterView(number, content.chapter(chapter.key), concepts, challenge, chapter.assigned, chapter.due, is_past_due(chapter))
 
 
 def _concept(key: str, links: ServerLinks) -> Link:
-    return Link(content.term(key, shown.language()), links.concept(key))
+    return Link(content.term(key), links.concept(key))
 
 
 def _position(term: Term, chapters: list[ChapterView]) -> Context:

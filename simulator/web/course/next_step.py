@@ -10,8 +10,9 @@ from urllib.parse import urlencode
 from django.http import HttpRequest
 from django.urls import reverse
 
+from simulator.runs import told
 from simulator.runs.access import Who
-from simulator.runs.course import service, titles
+from simulator.runs.course import content, service
 from simulator.runs.course.sequence import Step, after_challenge, next_step, opens
 from simulator.runs.models import Challenge, Scenario
 
@@ -33,7 +34,7 @@ def after_solving(challenge: Challenge, who: Who) -> dict[str, str]:
     if step is None:
         return {"url": reverse("learn"), "chapter": ""}
     chapter = next(chapter for chapter in course.chapters if step.key in chapter.concepts)
-    return {"url": reverse("learn-concept", args=[step.key]), "chapter": titles.chapter_title(chapter.key)}
+    return {"url": reverse("learn-concept", args=[step.key]), "chapter": content.chapter(chapter.key).title}
 
 
 def concept_query(request: HttpRequest, scenario: Scenario) -> str:
@@ -57,7 +58,13 @@ def _same_system(scenario: Scenario) -> list[str]:
 
 def _link(step: Step) -> dict[str, str]:
     if step.kind == "concept":
-        return {"title": titles.concept_title(step.key), "url": reverse("learn-concept", args=[step.key])}
+        return {"title": content.term(step.key).title, "url": reverse("learn-concept", args=[step.key])}
     if step.kind == "challenge":
-        return {"title": titles.stored_title(Challenge, step.key), "url": reverse("challenge", args=[step.key])}
-    return {"title": titles.stored_title(Scenario, step.key), "url": reverse("scenario", args=[step.key]) + _query(step.concept)}
+        return {"title": content.challenge(step.key).title, "url": reverse("challenge", args=[step.key])}
+    return {"title": _scenario_title(step.key), "url": reverse("scenario", args=[step.key]) + _query(step.concept)}
+
+
+def _scenario_title(key: str) -> str:
+    """Read from the database, which also lists the scenarios of custom systems as built-in."""
+    document = Scenario.objects.filter(key=key, builtin=True).values_list("document", flat=True).first()
+    return told.in_language(document["title"]) if document else key

@@ -11,6 +11,7 @@ from simulator.runs import service
 from simulator.runs.access import Who
 from simulator.runs.course import content, live
 from simulator.runs.course import service as course
+from simulator.runs.course.sequence import opens
 from simulator.web import lookup, shown
 from simulator.web.course import contexts
 from simulator.web.course.contexts import Context
@@ -57,14 +58,16 @@ def trace(request: HttpRequest, key: str, lane: int) -> HttpResponse:
 
 @page("POST")
 def start(request: HttpRequest, key: str) -> HttpResponse:
-    """Open the posted `scenario` on the stage. Without one, open the live picture's run at the time of its question."""
-    who, found = remembered(request), content.page(_known(key), shown.language())
+    """Open the posted `scenario` of the page. Without one, open the live picture's run at the time of its question."""
+    who, found = remembered(request), content.page(_known(key))
     if not who.may_create:
         return redirect(f"{reverse('login')}?{urlencode({'next': LINKS.concept(key)})}")
     chosen = request.POST.get("scenario", "")
+    if chosen and not opens(key, chosen):
+        raise Http404
     row = lookup.scenario(chosen or found.scenario, who)
     query = urlencode({"concept": key} | ({} if chosen else {"t": f"{int(str(found.question['pause_ns'])) / 1e9:.6f}"}))
-    lanes = [] if chosen else content.question_lanes(key, shown.language())
+    lanes = [] if chosen else content.question_lanes(key)
     if len(lanes) > 1:
         return redirect(f"{reverse('compare', args=[service.create_comparison(row.document, lanes, who, row).pk])}?{query}")
     document = live.question_runs(key, shown.language())[0].document if lanes else row.document

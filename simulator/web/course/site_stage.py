@@ -15,7 +15,7 @@ from simulator.web.sharing import display
 def scenario_list(links: SiteLinks) -> Context:
     """All built-in scenarios by system."""
     titles = {system["key"]: system["title"] for system in shown.systems()}
-    return {"groups": [(titles[system], [Link(content.scenario(key, shown.language()), links.stage("", key)) for key in keys])
+    return {"groups": [(titles[system], [Link(content.scenario(key), links.stage("", key)) for key in keys])
                        for system, keys in content.scenario_keys().items()]}
 
 
@@ -40,10 +40,9 @@ def _offer(scenario: str, system: str, concept: str, links: SiteLinks) -> Contex
 
 
 def _link(step: Step, links: SiteLinks) -> dict[str, str]:
-    language = shown.language()
     if step.kind == "concept":
-        return {"title": content.term(step.key, language).title, "url": links.concept(step.key)}
+        return {"title": content.term(step.key).title, "url": links.concept(step.key)}
     if step.kind == "challenge":
-        return {"title": content.challenge(step.key, language).title, "url": links.challenge(step.key)}
+        return {"title": content.challenge(step.key).title, "url": links.challenge(step.key)}
     query = f"?concept={step.concept}" if step.concept else ""
-    return {"title": content.scenario(step.key, language).title, "url": links.stage(step.concept, step.key) + query}
+    return {"title": content.scenario(step.key).title, "url": links.stage(step.concept, step.key) + query}
