@@ -98,7 +98,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
         "chosen": N_("knows that a command is chosen but has not announced it"),
     },
     gauges={
-        "behind": (N_("Lag of the slowest server (slots)"), "", _behind),
+        "behind": (N_("Applied slots, fastest minus slowest server"), "", _behind),
         "leaders": (N_("Servers acting as leader"), "", _leaders),
     },
     metrics=metrics,
