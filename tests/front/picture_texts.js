@@ -1,6 +1,8 @@
 // The texts that a system's picture draws at a given size and time, with their boxes, for tests.
 
 import { readTheme } from "/static/distviz/lib/canvas.js";
+import { appendedChunks } from "/static/distviz/systems/sharded_files/chunk_records.js";
+import { clusterFrame } from "/static/distviz/trace/cluster.js";
 import { TraceStore } from "/static/distviz/trace/store.js";
 
 let [store, Picture] = [];
@@ -24,6 +26,28 @@ export function busyAt(t_ns, at_ns) {
   const { x, width, from_ns } = picture.plan.chart;
   const hits = Array.from({ length: 500 }, (_, y) => picture.hit(x + (width * (at_ns - from_ns)) / picture.span, y, shown));
   return [...new Set(hits.filter((hit) => hit?.attempt).map(({ node }) => node))];
+}
+
+/** The labels in the Gantt chart: [{text, inside: whether it and 2 px on either side are on one bar}]. */
+export function barLabels(width, height, t_ns) {
+  const picture = new Picture([0, 1, 2].map(() => document.createElement("canvas")));
+  picture.setTheme(readTheme());
+  picture.resize(width, height);
+  const texts = [];
+  for (const context of picture.contexts) context.fillText = (text, x, y) => texts.push({ text, x, y, right: x + context.measureText(text).width });
+  const shown = picture.draw({ store, t_ns, linger_ns: 0, dots_at_most: 500 });
+  const { chart } = picture.plan;
+  return texts.filter(({ x, y }) => x >= chart.x && y >= chart.y && y <= chart.y + chart.height).map(({ text, x, y, right }) => {
+    const [first, last] = [x - 2, right + 2].map((edge) => picture.hit(edge, y, shown)?.attempt);
+    return { text, inside: first !== undefined && first === last };
+  });
+}
+
+/** "NODE CHUNK" -> [the ids of the records in that GFS replica, how many of them are duplicates]. */
+export function appendedAt(t_ns) {
+  const ids = (record) => (record ? [...ids(record.previous), record.id] : []);
+  return Object.fromEntries(appendedChunks(store, clusterFrame(store, t_ns)).flatMap(({ handle, replicas }) => (
+    [...replicas].filter(([, last]) => last).map(([node, last]) => [`${node} ${handle}`, [ids(last), last.duplicates]]))));
 }
 
 /** {texts, problems: overlapping, clipped or small texts, messages on texts and legend entries without room}. */

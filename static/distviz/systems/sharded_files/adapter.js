@@ -15,6 +15,11 @@ import { findings } from "./status.js";
 export function adapt(kernel) {
   return {
     findings,
+    keyMeasure(store, system) {
+      const measure = kernel.keyMeasure(store, system);
+      if (measure.name !== "under_replicated") return measure;
+      return { ...measure, title: store.config?.design?.name === "gfs" ? t("Under-replicated (master's view)") : t("Under-replicated (NameNode's view)") };
+    },
     nodeNotes,
     nodeRows: (node) => (rackOf(node) === null ? [] : [{ name: t("considered"), value: (frame) => nodeNotes(frame)(node.id) || t("alive") }]),
     NodeDetails: Blocks,

@@ -5,20 +5,26 @@ import { t } from "../../lib/text.js";
 import { cross } from "../../marks/badge.js";
 import { markEntry, swatch } from "../../marks/legend_entries.js";
 import { drawBlock, isObsolete } from "./blocks.js";
+import { drawRecord } from "./record_strip.js";
 import { unitOf } from "./replicas.js";
 import { liveSign, liveWord } from "./slot.js";
 
 const entry = (words, draw) => ({ key: words, words, draw });
 const block = (look) => (context, x, y, theme) => drawBlock(context, { x: x - 6, y: y - 6, width: 12, height: 12 }, look, theme);
+const record = (look) => (context, x, y, theme) => drawRecord(context, { x: x - 5, y: y - 6, width: 10, height: 12 }, look, theme);
 
-/** `slots`: the nodes in racks, each with its `ills` and `live`. `signed`: a Map from a node's id to whether its icons are drawn. */
-export function rackEntries(slots, { level, risks, replication, moved, scale, apart, signed }) {
+/** `slots`: the nodes in racks, each with its `ills` and `live`. `signed`: a Map from a node's id to whether its icons are drawn.
+ *  `records`: the cells of the record strips. */
+export function rackEntries(slots, { level, risks, replication, moved, scale, apart, signed, records }) {
   const withIcons = slots.filter(({ id }) => signed.get(id));
   const states = new Set(withIcons.map(({ live }) => live).filter(Boolean));
   const ills = new Set(withIcons.flatMap((slot) => slot.ills));
   const full = scale < 1 ? t("disk usage, up to {share} of the capacity", { share: percent(scale) }) : t("disk usage");
   return [
     ...(level === "blocks" ? blockEntries(slots, risks, replication, moved) : []),
+    records.some(Boolean) && entry(t("appended record"), record({})),
+    records.some((cell) => cell?.duplicate) && entry(t("duplicate from a retry"), record({ duplicate: true })),
+    records.includes(undefined) && entry(t("not in this replica"), record()),
     ...(level === "cell" ? cellEntries(ills, states) : [
       ...[...ills].map(markEntry),
       ...[...states].map((live) => entry({ stale: t("stale: no recent heartbeat"), dead: t("dead: heartbeat timed out") }[live] ?? liveWord(live), (context, x, y, theme) => liveSign(context, x, y, 4, live, theme))),

@@ -6,7 +6,7 @@ import { arrangeRacks, cabinetAt } from "./racks.js";
 import { blockAt, blockGrid, blocksOf } from "./blocks.js";
 import { drawCabinet } from "./cabinet.js";
 import { levelOf } from "../../marks/node.js";
-import { blockArea, drawSlot, fullness, scaleOf, slotWords } from "./slot.js";
+import { contentAreas, drawSlot, fullness, scaleOf, slotWords } from "./slot.js";
 import { cutChip } from "../../marks/wire.js";
 import { countOf, headOf, livenessOf, rackOf } from "./files.js";
 import { hasGauge } from "../../trace/gauges.js";
@@ -17,6 +17,7 @@ import { Picture as Cards } from "../../pictures/cards.js";
 import { RoutedLinks } from "../../pictures/routed_links.js";
 import { hueEntry, markEntry, shortNameEntry } from "../../marks/legend_entries.js";
 import { drawCabling, routeBetween } from "./cabling.js";
+import { alignedRecords, appendedChunks } from "./chunk_records.js";
 import { rackEntries } from "./legend.js";
 import { blocksAtRisk, leaseText, replicationOf } from "./replicas.js";
 import { drawRoleCard, hasRoleCard, isSplitBrain } from "./role_card.js";
@@ -27,10 +28,13 @@ const CUTS_DRAWN = 12;
 const FEW_MESSAGES = 40;
 const NAMED_UP_TO = 10; // with more nodes, the symbols and labels of messages would crowd the bus
 const NEAR_PX = 7;
+const FEW_CHUNKS = 6; // per node; with more, records take room from the chunks only to show duplicates
 
 /** As the picture of any actor system; nodes that stand in no rack are cards, and where none does it is that picture. */
 export class Picture extends Cards {
   #signed = new Map();
+  #appended = new Map();
+  #chunk;
 
   place(nodes) {
     this.racked = nodes.map(rackOf);
@@ -42,7 +46,7 @@ export class Picture extends Cards {
     return this.plan ? new RoutedLinks((a, b) => routeBetween(this.plan, a, b), this.boxes, nodes, this.talk, this.room) : super.wire(nodes);
   }
 
-  know(shown, { store }) {
+  know(shown, { store, block }) {
     if (this.seen !== shown.nodes || this.seenIn !== this.plan) {
       Object.assign(this, { seen: shown.nodes, seenIn: this.plan, live: livenessOf(shown.nodes) });
       this.most = this.plan?.level === "blocks" ? mostBlocks(shown.nodes) : 0;
@@ -51,15 +55,24 @@ export class Picture extends Cards {
       this.couriers.tiny = this.plan !== null && shown.nodes.length > NAMED_UP_TO;
       this.#assess(shown, store);
     }
+    this.#chooseChunk(this.plan?.level === "blocks" ? appendedChunks(store, shown) : [], block);
     this.moved = movedSince(store, shown)?.marked ?? null;
     if (this.cut !== shown.cut) Object.assign(this, { cut: shown.cut, apart: apartFrom(shown.nodes, shown.cut) });
   }
 
+  /** The GFS chunk whose records are drawn in its replicas' slots: the selected one, else the one with the most duplicates. */
+  #chooseChunk(chunks, selected) {
+    const chunk = (this.most <= FEW_CHUNKS || chunks[0]?.duplicates > 0) && (chunks.find(({ handle }) => handle === selected) ?? chunks[0]);
+    if (chunk === this.#chunk) return;
+    this.#chunk = chunk;
+    this.#appended = new Map([...(chunk ? alignedRecords(chunk) : [])].map(([id, records]) => (
+      [id, { handle: chunk.handle, records, duplicates: chunk.replicas.get(id)?.duplicates ?? 0 }])));
+  }
+
   /** `risks` stays the same object while it has the same content, so that slots are not redrawn. */
   #assess({ nodes }, { config }) {
-    const lost = countOf(headOf(nodes)?.fields.lost);
     this.replication = replicationOf(config);
-    const risks = this.most ? blocksAtRisk(nodes, this.replication, lost === null || lost > 0, this.live) : new Map();
+    const risks = this.most ? risksOf(nodes, config) : new Map();
     if (risks.size !== this.risks?.size || [...risks].some(([block, risk]) => this.risks.get(block) !== risk)) this.risks = risks;
     this.splitBrain = isSplitBrain(nodes);
     this.slots = nodes.filter((_, place) => this.#isSlot(place)).map((node) => ({ ...node, ills: illsOf(node, this.usual.get(node.id)), live: this.live[node.id] }));
@@ -68,17 +81,21 @@ export class Picture extends Cards {
   particulars(node, place, { block, t_ns, state_ns = t_ns }) {
     if (!this.#isSlot(place)) return { splitBrain: this.splitBrain };
     const { most, digits, scale, risks } = this;
-    return { live: this.live[node.id], chosen: block, moved: this.moved?.get(node.id), most, digits, scale, risks, lease: leaseText(node, state_ns), apart: this.apart.has(node.id) };
+    return {
+      live: this.live[node.id], chosen: block, moved: this.moved?.get(node.id), most, digits, scale, risks, lease: leaseText(node, state_ns),
+      apart: this.apart.has(node.id), appended: this.#appended.get(node.id),
+    };
   }
 
-  legend({ cut, nodes }) {
+  legend({ cut, nodes, index }) {
     if (!this.plan) return [];
     const { risks, replication, scale, plan: { level } } = this;
     const apart = this.slots.some(({ id }) => this.apart.has(id));
+    const records = [...this.#appended].flatMap(([id, strip]) => (contentAreas(this.boxes[index.get(id)], true).records ? strip.records : []));
     const { count, hue } = this.couriers.buffer;
     const epochs = nodes.some(({ role }) => role === "name_node") && hue.subarray(0, count).some((epoch) => epoch >= 0);
     return [
-      ...rackEntries(this.slots, { level, risks, replication, scale, moved: this.moved?.size > 0, apart, signed: this.#signed }),
+      ...rackEntries(this.slots, { level, risks, replication, scale, moved: this.moved?.size > 0, apart, signed: this.#signed, records }),
       cut.length > CUTS_DRAWN && markEntry("cut"), epochs && { ...hueEntry("epoch"), words: t("message colour: NameNode epoch (term of office)") },
     ];
   }
@@ -157,7 +174,7 @@ export class Picture extends Cards {
   #within({ node }, x, y, shown) {
     const place = shown.index.get(node);
     const list = this.#isSlot(place) && this.plan.level === "blocks" ? blocksOf(shown.nodes[place].fields) : null;
-    const grid = list && blockGrid(this.most, blockArea(this.boxes[place]), this.digits);
+    const grid = list && blockGrid(this.most, contentAreas(this.boxes[place], this.#appended.has(node)).blocks, this.digits);
     const nth = grid ? blockAt(grid, list.length, x, y) : -1;
     return nth < 0 ? { node } : { node, block: list[nth].block };
   }
@@ -182,6 +199,12 @@ export class Picture extends Cards {
   }
 }
 
+/** See `blocksAtRisk`. */
+function risksOf(nodes, config) {
+  const lost = countOf(headOf(nodes)?.fields.lost);
+  return blocksAtRisk(nodes, replicationOf(config), lost === null || lost > 0, livenessOf(nodes));
+}
+
 /** How many blocks there is room for in every slot: as many as the fullest node holds, and a few more. */
 function mostBlocks(nodes) {
   const most = Math.max(1, ...nodes.map(({ fields }) => blocksOf(fields)?.length ?? 0));
@@ -201,24 +224,31 @@ export function headline(frame, store) {
     const count = name in frame.gauges && hasGauge(store, name) ? frame.gauges[name] : countOf(head?.fields[name]); // older runs lack some gauges
     return count === null ? null : { key: name, title, value: Number.isFinite(count) ? number(count) : t("unknown"), tone: count > 0 ? tone : "" };
   };
+  const duplicates = appendedChunks(store, frame).reduce((sum, chunk) => sum + chunk.duplicates, 0);
   const lines = [
+    duplicates > 0 && { key: "duplicates", title: t("duplicate records"), value: number(duplicates), tone: "warn", hint: t("A retried append stores its record again in the replicas that already have it.") },
     counted("under_replicated", t("under-replicated"), "warn"), counted("lost", t("lost"), "bad"), counted("replicating", t("being replicated"), "busy"),
-    ...sourceLines(frame.nodes, head), ...movedLine(frame, store),
+    ...sourceLines(frame.nodes, head, store?.config), ...movedLine(frame, store),
     head?.fields.safe_mode && { key: "safe_mode", title: t("safe mode"), value: t("on"), tone: "warn", hint: t("The NameNode is waiting for block reports and rejects writes.") },
     !head && frame.nodes.some(({ fields }) => fields.liveness) && { key: "headless", title: t("NameNode"), value: t("none running"), tone: "bad" },
   ];
   return lines.filter(Boolean);
 }
 
-/** The counts are the metadata server's, which learns of a crash only after a timeout. */
-function sourceLines(nodes, head) {
+/** The counts are the metadata server's, which learns of a crash only after a timeout. Until then the true counts follow them, if the
+ *  nodes list their blocks. */
+function sourceLines(nodes, head, config) {
   const server = { name_node: "NameNode", master: t("master") }[head?.role];
   if (!server) return [];
   const undetected = nodes.filter((node) => node.state === "down" && "replicas" in node.fields && !["dead", "decommissioned"].includes(head.fields.liveness[node.id])).length;
   const hint = t("The replicas on a crashed node count as available until the node is declared dead.");
+  const listed = nodes.every(({ fields }) => !("replicas" in fields) || Array.isArray(fields.blocks));
+  const risks = undetected && listed ? [...risksOf(nodes, config).values()] : [];
+  const actual = (risk, title, tone) => risks.includes(risk) && { key: risk, title, value: number(risks.filter((other) => other === risk).length), tone, hint };
   return [
     { key: "source", title: t("as counted by"), value: server, hint },
-    undetected > 0 && { key: "undetected", title: t("crashed nodes still counted as alive"), value: number(undetected), tone: "warn", hint },
+    undetected > 0 && { key: "undetected", title: t("undetected crashes"), value: number(undetected), tone: "warn", hint },
+    actual("reduced", t("actually under-replicated"), "warn"), actual("missing", t("actually unavailable"), "bad"),
   ];
 }
 

@@ -6,6 +6,7 @@ import { t } from "../../lib/text.js";
 import { cross, hatch } from "../../marks/badge.js";
 import { blocksOf, drawBlocks } from "./blocks.js";
 import { badges, condition } from "../../marks/node.js";
+import { drawRecords, splitArea } from "./record_strip.js";
 import { countText, unitOf } from "./replicas.js";
 import { shortId } from "../../marks/value.js";
 
@@ -42,14 +43,15 @@ export function slotWords(node, ills, live) {
   return [own, known].filter(Boolean).join(t(", "));
 }
 
-/** The part of a slot where the blocks stand. */
-export function blockArea({ x, y, width, height }) {
-  return { x: x + 7, y: y + 25, width: width - 14, height: height - 28 };
+/** The parts of a slot for its contents: {blocks, records: null unless they are wanted and have room}. */
+export function contentAreas({ x, y, width, height }, withRecords) {
+  const area = { x: x + 7, y: y + 25, width: width - 14, height: height - 28 };
+  return withRecords ? splitArea(area) : { blocks: area, records: null };
 }
 
 /** Draw `view` = {node, ills, live: "stale", ..., chosen: a block, moved: Set, most: blocks in any slot, digits: of their numbers,
- *  scale: the share at which a bar is full, selected, hovered, apart: it is cut off, risks: see `blocksAtRisk`, lease: see `leaseText`}
- *  at `level`. Returns {shortened: whether the node's name was, signed: whether its icons had room}. */
+ *  scale: the share at which a bar is full, selected, hovered, apart: it is cut off, risks: see `blocksAtRisk`, lease: see `leaseText`,
+ *  appended: see `drawRecords`} at `level`. Returns {shortened: whether the node's name was, signed: whether its icons had room}. */
 export function drawSlot(context, box, level, view, theme) {
   context.globalAlpha = view.node.state === "removed" ? 0.35 : 1;
   const drawn = ({ blocks: drawFull, bar: drawBar, cell: drawCell })[level](context, box, view, theme);
@@ -157,9 +159,12 @@ function drawFull(context, box, view, theme) {
   const trouble = troubleTexts(view);
   const said = say(context, right, line, right - from - textWidth(context, name) - 8, trouble.length ? trouble : figureTexts(node), view, theme);
   bar(context, { x: left, y: box.y + 19, width: right - left, height: 3.5 }, fullness(node.fields), fillOf(node), theme);
-  drawContents(context, blockArea(box), view, theme);
-  if (trouble.length && !said) drawNote(context, box, trouble, alarmOf(view, theme), theme);
-  else if (view.lease && box.height >= 56) drawNote(context, box, [view.lease, t("primary")], theme.accent, theme);
+  const { blocks, records } = contentAreas(box, Boolean(view.appended));
+  drawContents(context, blocks, view, theme);
+  const note = trouble.length && !said ? [trouble, alarmOf(view, theme)] : view.lease && box.height >= 56 && [[view.lease, t("primary")], theme.accent];
+  const below = records?.y > blocks.y;
+  if (records) drawRecords(context, note && !below ? { ...records, height: Math.min(records.height, Math.max(13, blocks.height - 16)) } : records, view.appended, theme);
+  if (note) drawNote(context, below ? { ...box, height: records.y - box.y + 1 } : box, ...note, theme);
   return { shortened: name !== node.id, signed };
 }
 
