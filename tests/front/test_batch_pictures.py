@@ -6,9 +6,11 @@ from collections import Counter
 import pytest
 from playwright.sync_api import expect
 
+from simulator.scenarios import play
 from simulator.scenarios.library import builtin
 from simulator.systems.map_reduce.texts import GETTYSBURG
 from tests.front.fake_cluster import FakeCluster
+from tests.front.frame_recount import nodes_at, segment_at
 
 pytestmark = pytest.mark.proof
 PROBE = "async ([name, ...given]) => (await import('/tests/front/picture_texts.js'))[name](...given)"
@@ -25,7 +27,7 @@ MOMENTS = {
     "hdfs-lost-rack": (300, "the whole rack is down", "no heartbeat from 4 nodes", "fewer than 3 replicas on running nodes"),
     "hdfs-missing-fence": (22, "both active"),
     "hdfs-safe-mode": (45, "safe mode: rejects writes"),
-    "record-append": (25, "primary, lease: 51 s", "crashed, not yet detected"),
+    "record-append": (25, "primary, lease: 51 s", "crashed, not yet detected", "chunk 0: 3 duplicate records", "not in this replica"),
     "resize-modulo": (22, "moved here", "waiting to move here"),
 }
 
@@ -71,6 +73,26 @@ def test_other_jobs_show_their_records(picture, job, shown):
     assert [problem for size in SIZES for at_s in (7.3, 44) for problem in look(size, at_s)["problems"]] == []
 
 
+@pytest.mark.parametrize("config", [
+    {"splits": 1, "reducers": 1, "workers": 1}, {"splits": 128, "reducers": 30, "workers": 14, "map_slots": 3, "split_mb": 8},
+    {"input": {"name": "own", "text": " "}}, {"input": {"name": "own", "text": "x" * 500 + "\n分布式系统" * 30}, "combiner": False},
+], ids=["one", "many", "empty", "long"])
+def test_other_sizes_and_texts_are_readable(picture, config):
+    look = picture("mapreduce-word-count", config)
+    for found in (look(size, at_s) for size in SIZES for at_s in (44, 0, 7.3)):
+        assert found["problems"] == [] and not [text for text in found["texts"] if "NaN" in text or "undefined" in text]
+
+
+def test_next_job_shows_nothing_of_the_previous_one(picture):
+    """The crashed master and the crashed worker keep their attempts of the first job."""
+    actions = [{"at_ns": 15 * 10**9, "kind": "crash", "target": target} for target in ("master-0", "worker-2")]
+    document = builtin()["mapreduce-word-count"].document() | {"duration_s": 120, "beats": None}
+    look = picture(document | {"actions": [*actions, {"at_ns": 100 * 10**9, "kind": "submit", "target": "client-0"}]},
+                   {"failures": {"lost_master_s": 5, "lost_worker_s": 5, "answer_s": 5}})
+    texts = look(DESK, 102)["texts"]
+    assert "queued" in texts and "0 s" not in texts and not [text for text in texts if text.startswith(("re-executing", "lost with"))]
+
+
 def test_run_without_samples_shows_the_gantt_chart(picture):
     found = picture("mapreduce-slow-disk", without="display")(DESK, 33)
     assert {"m11", "r3", "worker-3"} <= set(found["texts"]) and "Shuffle" not in found["texts"] and not found["problems"]
@@ -109,10 +131,63 @@ def headline_at(page, site, scenario, at_s):
 
 @pytest.mark.parametrize(("scenario", "at_s", "title", "value"), [
     ("mapreduce-lost-output", 15, "including lost outputs", None), ("mapreduce-lost-output", 20, "including lost outputs", "2"),
-    ("mapreduce-lost-output", 50, "including lost outputs", None), ("hdfs-lost-rack", 300, "crashed nodes still counted as alive", "4"),
-    ("hdfs-lost-rack", 800, "crashed nodes still counted as alive", None)])
+    ("mapreduce-lost-output", 50, "including lost outputs", None), ("hdfs-lost-rack", 300, "undetected crashes", "4"),
+    ("hdfs-lost-rack", 800, "undetected crashes", None), ("record-append", 25, "actually under-replicated", "1")])
 def test_headline_shows_a_crash_until_it_is_detected(page, site, scenario, at_s, title, value):
     assert headline_at(page, site, scenario, at_s).get(title) == value
+
+
+def test_counts_before_detection_name_their_source_and_add_the_true_figure(page, site):
+    before = headline_at(page, site, "hdfs-lost-rack", 61)
+    expect(page.locator(".transport-key")).to_have_text("Under-replicated (NameNode's view) 0")
+    fake, t_ns = FakeCluster("hdfs-lost-rack"), 61 * 10**9
+    nodes = nodes_at(segment_at(fake.first[0], fake.payloads[fake.first[0]["id"]], t_ns), t_ns)
+    replicas = Counter(block for node in nodes if node["role"] == "data_node" and node["state"] == "up" for block in node["blocks"])
+    assert (before["under-replicated"], before["actually under-replicated"]) == ("0", str(sum(count < 3 for count in replicas.values())))
+
+
+BUSY_GFS = builtin()["record-append"].document() | {"duration_s": 60, "beats": None, "actions": [
+    {"at_ns": at_s * 10**9, "kind": kind, "target": f"chunkserver-{node}"}
+    for at_s, kind, node in ((5, "crash", 1), (9, "restart", 1), (20, "crash", 2), (24, "restart", 2))]}
+BUSY = {"files": 2, "think_ms": 100, "mix": {"create": 0, "write": 0, "append": 1, "read": 0, "delete": 0},
+        "size": {"law": "constant", "mb": 1.0}, "network": {"loss": 0.1}, "disk": {"fsync_ms": 50}}
+UNSYNCED_GFS = BUSY_GFS | {"actions": [
+    {"at_ns": round(at_s * 1e9), "kind": kind, "target": target, "params": params} for at_s, kind, target, params in (
+        (5, "append", "client-0", {"file": "f0", "mb": 4.0}), (9, "slow_disk", "chunkserver-1", {"fsync_ms": 900}),
+        (10, "append", "client-0", {"file": "f0", "mb": 4.0}), (10.5, "crash", "chunkserver-1", {}),
+        (10.6, "restart", "chunkserver-1", {}))]}
+
+
+@pytest.mark.parametrize(("scenario", "config", "times"), [
+    ("record-append", {}, (7, 11.5, 25, 90, 125)), (BUSY_GFS, BUSY, (15, 30, 59)), (UNSYNCED_GFS, {}, (10.3, 10.7, 20))],
+    ids=["built-in", "busy", "write lost in a crash"])
+def test_appended_records_are_those_on_the_chunkservers_disks(page, picture, scenario, config, times):
+    picture(scenario, config)
+    fake = FakeCluster(scenario, (("", config),))
+    playing, expected = play.prepare(fake.documents[fake.first[0]["id"]]), {}
+    for at_s in times:
+        playing.live(round(at_s * 1e9))
+        replicas = {f"{node.id} {handle}": [piece.id for piece in chunk.pieces if piece.kind == "record"]
+                    for node in playing._simulation.cluster.of("chunkserver") for handle, chunk in node.chunks().items()}
+        expected[at_s] = {replica: [ids, len(ids) - len(set(ids))] for replica, ids in replicas.items() if ids}
+    assert any(duplicates for _ids, duplicates in expected[times[-1]].values())
+    for at_s in (*times, *reversed(times)):
+        assert page.evaluate(PROBE, ["appendedAt", at_s * 1e9]) == expected[at_s], at_s
+
+
+def test_duplicate_records_are_drawn_at_every_size_and_counted(page, site, picture):
+    look = picture("record-append")
+    for size in SIZES:
+        assert [look(size, at_s)["texts"].count("B") for at_s in (17, 7)] == [9, 0], size
+    assert headline_at(page, site, "record-append", 17)["duplicate records"] == "3"
+
+
+@pytest.mark.parametrize(("scenario", "at_s"), [("mapreduce-slow-disk", 33), ("mapreduce-lost-output", 50)])
+def test_gantt_labels_stay_inside_their_bars(page, picture, scenario, at_s):
+    picture(scenario)
+    for width in range(700, 1500, 50):
+        labels = page.evaluate(PROBE, ["barLabels", width, 500, at_s * 1e9])
+        assert labels and [label for label in labels if not label["inside"]] == [], width
 
 
 def test_block_on_crashed_nodes_only_is_missing_before_the_name_node_knows(page, site):

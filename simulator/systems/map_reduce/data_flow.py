@@ -95,7 +95,7 @@ def record_map(worker: Worker, attempt: TaskAttempt) -> None:
     groups = KeySample(worker.options, _first_keys(worker, attempt.number)).add(pair for partition in partitions for pair in partition)
     reducers = {key: part for part, partition in enumerate(partitions) for key, _value in partition}
     _put(worker.cluster, f"map/{attempt.number}", {
-        "sizes": [len(partition) for partition in partitions], "keys": len(groups.values), "skipped": list(attempt.skip),
+        "sizes": [len(partition) for partition in partitions], "keys": len(groups.values),
         "groups": [{**group, "reducer": reducers[key]} for key, group in zip(groups.top, groups.groups(), strict=True)]})
 
 

@@ -2,6 +2,8 @@
 
 /** A lower row is a bar without text. */
 export const TEXT_FROM = 14;
+/** A reducer shows its records as a row of dots, because a bar would read as progress. */
+export const DOT_PITCH = 7;
 const HEADING = 20;
 const WIDE = 620; // px from which the input and the output have columns of their own
 const OPEN = 17; // px for a row with text
@@ -41,9 +43,6 @@ function rowsOf(tasks, { y, height }, most) {
     return { y: top - each, height: each - gap };
   });
 }
-
-/** A reducer shows its records as a row of dots, because a bar would read as progress. */
-export const DOT_PITCH = 7;
 
 /** The smallest round number of records per dot with which the dots of every reducer fit its card. */
 export function recordsPerDot({ columns }, reducers) {

@@ -12,7 +12,7 @@ const SKEW = 1.5;
  *  `attempts`: {ended, running, late: the Set of stragglers, lost: the workers marked as lost}. */
 export function flowState(nodes, samples, attempts) {
   const { job, combiner, splits, reducers: count } = samples.get("job");
-  const of = (name) => Object.fromEntries(["ended", "running"].map((list) => [list, attempts[list].filter(({ attempt }) => parseAttempt(attempt).task === name)]));
+  const of = attemptsByTask(attempts);
   const reducers = Array.from({ length: count }, (_, part) => reducerOf(part, of(`r${part}`), samples));
   const active = new Map(reducers.filter(({ attempt }) => attempt?.state === "up").map((reducer) => [reducer.attempt.attempt, reducer]));
   const fetches = (kind) => [...samples].flatMap(([key, value]) => {
@@ -32,6 +32,14 @@ export function flowState(nodes, samples, attempts) {
     job, combiner, maps, failures, transfers: fetches("fetch").filter(sending),
     reducers: reducers.map((reducer) => ({ ...reducer, ...reduceStatus(reducer, mean, context) })),
   };
+}
+
+/** A function from a task's name to its {ended, running} attempts. */
+function attemptsByTask(attempts) {
+  const byTask = new Map();
+  const of = (name) => byTask.get(name) ?? byTask.set(name, { ended: [], running: [] }).get(name);
+  for (const list of ["ended", "running"]) for (const found of attempts[list]) of(parseAttempt(found.attempt).task)[list].push(found);
+  return of;
 }
 
 /** A reducer is shown with the attempt that has completed, or else with the oldest one that can. */

@@ -11,6 +11,7 @@ import { badges, condition } from "../../marks/node.js";
 import { CanvasPen } from "../../marks/pen.js";
 
 const TICK_PX = 46;
+const LABEL_PAD = 2.5;
 const STEPS = [1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 14400];
 
 /** The x of a time in a chart {x, width, from_ns} that shows `span` ns. */
@@ -55,7 +56,7 @@ function colourOf(attempt, theme) {
   return kind === "map" ? theme.hues[0] : reducerColour(theme, Number(task.slice(1)));
 }
 
-/** A finished attempt. `gone`: its output was lost with its worker. The label may take `box.room` px. */
+/** A finished attempt. `gone`: its output was lost with its worker. */
 export function drawEnded(context, box, { attempt, how, gone }, theme) {
   const colour = how === "done" ? colourOf(attempt, theme) : theme.stopped;
   const { x, y, width, height } = box;
@@ -67,7 +68,7 @@ export function drawEnded(context, box, { attempt, how, gone }, theme) {
   if (gone) outline(context, box, theme.failed, [3, 2]);
   if (how === "failed" && width > 8) cross(context, x + width - 5, y + height / 2, Math.min(4, height / 3), theme.failed, 2);
   markRepeated(context, box, attempt, theme);
-  label(context, { ...box, width: how === "failed" ? width - 9 : box.room }, attempt, how === "done" && !gone ? theme.ground : theme.ink2, theme);
+  label(context, how === "failed" ? { ...box, width: width - 9 } : box, attempt, how === "done" && !gone ? theme.ground : theme.ink2, theme);
 }
 
 /** A running attempt: solid up to now, outlined up to its expected end if that is known. `late`: it is a straggler. */
@@ -97,9 +98,11 @@ function markRepeated(context, box, attempt, theme) {
   if (parseAttempt(attempt).nth > 0) drawCorner(context, box, theme);
 }
 
-export function drawCorner(context, { x, y, width, height }, theme) {
-  const [right, size] = [x + width, Math.min(10, width, height * 0.6)];
-  new CanvasPen(context, theme).poly([right - size, y, right, y, right, y + size], theme.ink);
+const cornerSize = ({ width, height }) => Math.min(10, width, height * 0.6);
+
+export function drawCorner(context, box, theme) {
+  const [right, size] = [box.x + box.width, cornerSize(box)];
+  new CanvasPen(context, theme).poly([right - size, box.y, right, box.y, right, box.y + size], theme.ink);
 }
 
 function outline(context, { x, y, width, height }, colour, dash) {
@@ -111,16 +114,19 @@ function outline(context, { x, y, width, height }, colour, dash) {
   context.setLineDash([]);
 }
 
-/** The task's name, and the attempt number if it is not the first. */
-function label(context, { x, y, width, height }, attempt, colour, theme) {
-  if (height < 10 || width < 16) return;
+/** The task's name with the attempt number if it is not the first, or as little as the task's number. It stays clear of the bar's ends
+ *  and of its dark corner. */
+function label(context, box, attempt, colour, theme) {
+  const { x, y, height } = box;
+  if (height < 10) return;
   const { task, nth } = parseAttempt(attempt);
+  const width = box.width - (nth ? Math.max(0, cornerSize(box) - (height / 2 - 4) - LABEL_PAD) : 0);
   context.font = `600 11px ${theme.font}`;
   context.textBaseline = "middle";
   context.textAlign = "left";
   context.fillStyle = colour;
-  const text = [...(nth ? [`${task} (${nth + 1})`] : []), task].find((candidate) => textWidth(context, candidate) <= width - 4);
-  if (text) context.fillText(text, x + 3, y + height / 2 + 0.5);
+  const text = [...(nth ? [`${task} (${nth + 1})`] : []), task, task.slice(1)].find((candidate) => textWidth(context, candidate) <= width - 2 * LABEL_PAD);
+  if (text) context.fillText(text, x + Math.min(5, (width - textWidth(context, text)) / 2), y + height / 2 + 0.5);
 }
 
 /** A row's header: the worker and its faults. `unreachable`: a node to which its link is down, or "". */

@@ -37,7 +37,7 @@ function regions(width, height, workers, withFlow) {
   const alone = { ...below(MARGIN), flow: null };
   if (!withFlow) return alone;
   if (width >= 600 && width > 1.4 * height) {
-    const chartWidth = Math.max(236, width * 0.35);
+    const chartWidth = Math.max(236, width * 0.35, width < 990 ? Math.min(width / 2, width - 420) : 0); // a flow of three columns needs less
     const gantt = { ...alone.gantt, x: width - MARGIN - chartWidth, width: chartWidth };
     return { strip: alone.strip, gantt, flow: { ...alone.gantt, width: gantt.x - MARGIN - 4 } };
   }

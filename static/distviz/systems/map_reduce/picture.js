@@ -136,14 +136,14 @@ export class Picture extends Cards {
     return this.flow ? drawTransfers(new CanvasPen(context, this.theme), this.flowLayout, this.flow, now_ns) : undefined;
   }
 
-  /** A bar ends when its worker crashes. Its label has `room` until the master ends the attempt. */
+  /** A bar ends when its worker crashes. */
   #barAt(index, { attempt, worker, since_ns: since, how }, until_ns) {
     const row = this.plan.rows.get(index.get(worker));
     if (!row) return null;
     const x = xOf(this.plan.chart, this.span, since);
-    const widthTo = (end_ns) => Math.max(2, xOf(this.plan.chart, this.span, end_ns) - x - 1);
     const crash = how === "done" ? null : this.crashes.find((candidate) => candidate.worker === worker && candidate.at_ns >= since);
-    return { x, width: widthTo(Math.min(until_ns, crash?.at_ns ?? Infinity)), room: widthTo(until_ns), ...barOf(row, attempt, this.lines) };
+    const right = xOf(this.plan.chart, this.span, Math.min(until_ns, crash?.at_ns ?? Infinity));
+    return { x, width: Math.max(2, right - x - 1), ...barOf(row, attempt, this.lines) };
   }
 
   /** Hit test: as `Cards.hit`, or {node, attempt} in a worker's row, or {node, task} in the data flow. */

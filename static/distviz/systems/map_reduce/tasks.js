@@ -12,14 +12,20 @@ export function masterOf(nodes) {
   return masters.find(({ fields, state }) => fields.active && state === "up") ?? masters.sort((a, b) => b.fields.epoch - a.fields.epoch)[0];
 }
 
-/** The finished attempts of all masters, oldest first: [{attempt, worker, since_ns, until_ns, how}]. */
-export function endedOf(nodes) {
-  return nodes.flatMap(({ role, fields }) => (role === "master" && fields.ended) || []);
+/** The nodes without those that still have the state of an earlier job, such as crashed ones. */
+function inLatestJob(nodes) {
+  const latest = masterOf(nodes)?.fields.number;
+  return nodes.filter(({ role, fields }) => !((role === "master" ? fields.number : fields.job) < latest));
 }
 
-/** The running attempts: [{attempt, worker, state: of the worker, phase, since_ns, from_ns, until_ns, copied}]. */
+/** The latest job's finished attempts of all masters, oldest first: [{attempt, worker, since_ns, until_ns, how}]. */
+export function endedOf(nodes) {
+  return inLatestJob(nodes).flatMap(({ role, fields }) => (role === "master" && fields.ended) || []);
+}
+
+/** The latest job's running attempts: [{attempt, worker, state: of the worker, phase, since_ns, from_ns, until_ns, copied}]. */
 export function runningOf(nodes) {
-  return nodes.flatMap(({ id, role, state, fields }) => (role !== "worker" ? [] : Object.entries(fields.running ?? {}).map(([attempt, progress]) => ({ ...progress, attempt, worker: id, state }))));
+  return inLatestJob(nodes).flatMap(({ id, role, state, fields }) => (role !== "worker" ? [] : Object.entries(fields.running ?? {}).map(([attempt, progress]) => ({ ...progress, attempt, worker: id, state }))));
 }
 
 /** The crashes in the segments that are loaded, oldest first: [{worker, at_ns}]. */
