@@ -206,6 +206,37 @@ def test_problem_is_named_and_its_marks_are_in_the_legend(page, site, key, healt
     assert not any(text.startswith(problem) for text in words(log.drawn(healthy_s)))
 
 
+def test_partitions_and_consumers_agree_on_the_owner(page, site):
+    """consumer-1 crashes at 20 s, and the coordinator removes it about 45 s later."""
+    log = Log(page, site, FakeCluster("log-group-one-dies"))
+    seen = set()
+    for at_s in (55, *range(62, 72)):
+        picture = log.drawn(at_s)
+        owned = [text for text in texts_in(picture, picture["nodes"]["consumer-1"]) if text.startswith("owns ")]
+        blamed = [panel["name"] for panel in picture["panels"] if re.search("owner (down|consumer-1)", " ".join(texts_in(picture, panel)))]
+        assert blamed == re.findall(r"t0-\d+", "".join(owned)), at_s
+        seen.add((len(blamed), "unassigned" in words(picture)))
+    assert seen == {(4, False), (0, True), (0, False)}
+
+
+def test_legend_explains_the_axis_break_acks_and_red_lag(page, site):
+    log = Log(page, site, FakeCluster(partitions(3)))
+    healthy, lagging = (words(log.drawn(at_s)) for at_s in (0.9, 1.9))
+    assert {"older records, on a smaller scale", "acks=all: acknowledged once every in-sync replica has it"} <= set(healthy)
+    assert ["lag that is high or has no running consumer" in texts for texts in (healthy, lagging)] == [False, True]
+
+
+@pytest.mark.parametrize(("key", "at_s", "expected"), [
+    ("log-silent-follower", 4, {}), ("log-silent-follower", 30, {"stalled partitions": "1"}),
+    ("log-silent-follower", 55, {"under-replicated": "1"}), ("log-acks", 12, {"stalled partitions": "1"})])
+def test_headline_shows_a_fault_before_and_after_kafka_detects_it(page, site, key, at_s, expected):
+    Log(page, site, FakeCluster(key), at_s)
+    rows = page.locator(".lane-headline > div")
+    expect(rows.first).to_be_visible()
+    counters = dict(row.split("\n") for row in rows.all_inner_texts())
+    assert {title: value for title, value in counters.items() if value != "0" and title != "consumer lag"} == expected
+
+
 @pytest.mark.parametrize(("document", "at_s", "count"), [
     ("log-first-records", 3.3, 3), ("log-zombie", 5.3, 2), ("log-last-replica", 9, 1),
     (partitions(12), 1.9, 12), (partitions(200, 30), 1.9, 200)], ids=["three", "transactions", "offline", "twelve", "many"])
@@ -224,6 +255,30 @@ def test_every_partition_and_node_fits_every_box_and_nothing_covers_text(page, s
         assert not [text for text in picture["texts"] for dot in picture["dots"] + wires if overlap(text, dot)], size
         assert not [text for text in words(picture) if text.endswith("…")], size
         assert min(text["size"] for text in picture["texts"]) >= 10.95
+
+
+FAST = {"between": {"law": "constant", "delay_ms": 20}}
+ALARMS = r"NaN|undefined|\d lost|records? lost|twice|duplicate|more than once"
+
+
+@pytest.mark.parametrize(("config", "actions"), [
+    ({"producers": {"count": 0}, "consumers": {"count": 0}}, []),
+    ({"brokers": {"count": 1}, "controllers": {"count": 1}, "producers": FAST | {"acks": "0", "count": 3}}, []),
+    ({"brokers": {"count": 15}, "controllers": {"count": 9}, "topics": {"count": 2, "partitions": 2, "replication_factor": 7}}, []),
+    ({"consumers": {"protocol": "consumer", "groups": 3, "count": 2}, "producers": FAST},
+     [(1, "add_consumer", ""), (1, "add_producer", "")]),
+    ({"topics": {"cleanup": "compact", "segment_s": 0.2}, "brokers": {"cleaner_s": 0.3},
+      "producers": FAST | {"acks": "0", "partitioner": "keys", "keys": 4}}, []),
+    ({"producers": FAST | {"acks": "1"}}, [(1, "crash", "producer-0"), (1.5, "restart", "producer-0")]),
+], ids=["no clients", "one broker", "many brokers", "groups", "compaction", "restart"])
+def test_other_setups_fit_and_show_no_false_alarm(page, site, config, actions):
+    log = Log(page, site, FakeCluster(scenario(config, actions)))
+    for at_s in (2.9, 0, 1.2):
+        for size in (DESK, EMBED, PHONE):
+            picture = log.drawn(at_s, size)
+            assert not [text for text in words(picture) if re.search(ALARMS, text)]
+            assert all(0 <= text["left"] < text["right"] <= size[0] and text["bottom"] <= size[1] for text in picture["texts"]), size
+            assert not [pair for pair in combinations(picture["texts"], 2) if overlap(*pair)], (at_s, size)
 
 
 def test_each_lane_of_a_comparison_shows_its_own_log(page, site):

@@ -24,7 +24,8 @@ export function partitionsOf(nodes, config = null) {
 }
 
 /** A group's progress in a partition: {group, members, readers: the running members that have a position, furthest first,
- *  committed: undefined before the first commit, position, deleted: by retention, beyond the position, and three counts}.
+ *  owner: the furthest reader, else the member to which it is assigned, if any, committed: undefined before the first commit, position,
+ *  deleted: by retention, beyond the position, and three counts}.
  *  unprocessed: records below the high watermark that the group has not processed and still can (the gauge `lag`).
  *  lag: the high watermark minus the committed offset; without one, `unprocessed` (the gauge `committed_lag`).
  *  backlog: the part of the lag that is unprocessed. Only this indicates a problem, since the rest just waits for the next commit. */
@@ -38,7 +39,15 @@ function progressOf(brokers, name, group, members, source) {
   const mark = source?.high_watermarks?.[name] ?? 0;
   const unprocessed = Math.max(0, mark - position - deleted);
   const lag = committed === undefined ? unprocessed : Math.max(0, mark - committed);
-  return { group, members, readers, committed, position, deleted, unprocessed, lag, backlog: Math.min(lag, unprocessed) };
+  const owner = readers[0] ?? assigneeOf(brokers, name, group, members);
+  return { group, members, readers, owner, committed, position, deleted, unprocessed, lag, backlog: Math.min(lag, unprocessed) };
+}
+
+/** A stopped consumer keeps its partitions until the coordinator removes it from the group. */
+function assigneeOf(brokers, name, group, members) {
+  const listed = brokers.find(({ state, fields }) => state === "up" && fields.groups?.[group])?.fields.groups[group].members;
+  const claimants = members.filter(({ fields }) => fields.owned?.includes(name));
+  return claimants.find(({ state }) => state === "up") ?? claimants.find(({ fields }) => !listed || fields.member in listed);
 }
 
 export const sumOf = (items, key) => items.reduce((sum, item) => sum + item[key], 0);

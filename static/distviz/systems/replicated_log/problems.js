@@ -11,14 +11,28 @@ const bad = (brief, text) => ({ tone: "bad", brief, text });
 const warn = (brief, text) => ({ tone: "warn", brief, text });
 const counted = (count) => ({ count: number(count) });
 
-/** [{tone: "bad" | "warn", brief, text, blocker: the replica that stalls it}], the most serious first. `partition`: see scene.js. `context`: {config, t_ns, isCut(a, b)}. */
+/** [{tone: "bad" | "warn", brief, text, blocker: the follower that stalls it}], the most serious first.
+ *  `partition`: see scene.js. `context`: {config, t_ns, cluster: see `clusterOf`}. */
 export function problemsOf(partition, context) {
   const found = [...leadership(partition), ...durability(partition), ...replication(partition, context), ...consumption(partition, context)].filter(Boolean);
   return [...found.filter(({ tone }) => tone === "bad"), ...found.filter(({ tone }) => tone !== "bad")];
 }
 
+/** Lookups in a frame: {nodeOf(id), isCut(a, b): in either direction}. */
+export function clusterOf({ nodes, cut = [] }) {
+  const byId = new Map(nodes.map((node) => [node.id, node]));
+  const cuts = new Set(cut.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]));
+  return { nodeOf: (id) => byId.get(id), isCut: (a, b) => cuts.has(`${a} ${b}`) };
+}
+
+/** The broker in a partition's ISR that is stopped or cut off from the leader, if any. It keeps the high watermark from advancing. */
+export function blockerOf({ leader, isr }, { nodeOf, isCut }) {
+  if (leader === null) return undefined;
+  return [leader, ...isr].map((broker) => nodeOf(`broker-${broker}`)).find((node) => node && (node.state !== "up" || isCut(node.id, `broker-${leader}`)));
+}
+
 /** Why a node does nothing, as a clause. */
-export function stoppedText({ id, state, fields }) {
+function stoppedText({ id, state, fields }) {
   if (state === "paused") return t("{node} is paused", { node: id });
   if (state === "removed") return t("{node} was removed", { node: id });
   return fields.standing === "leaving" ? t("{node} has shut down", { node: id }) : t("{node} has crashed", { node: id });
@@ -36,16 +50,17 @@ function durability({ lost, head }) {
   const twice = countOf(head?.spans ?? [], "duplicate");
   return [
     lost > 0 && bad(t("{count} lost", counted(lost)),
-      tn("{count} acknowledged record lost: the new leader lacks it", "{count} acknowledged records lost: the new leader lacks them", lost, counted(lost))),
+      tn("{count} acknowledged record lost: the leader lacks it", "{count} acknowledged records lost: the leader lacks them", lost, counted(lost))),
     twice > 0 && bad(t("duplicates"), tn("{count} record is stored twice", "{count} records are stored twice", twice, counted(twice))),
   ];
 }
 
-function replication({ head, copies, isr, adding, replicas }, { config, isCut }) {
+function replication(partition, { config, cluster }) {
+  const { head, isr, adding, replicas } = partition;
   if (!head) return [];
   const required = Math.min(config.topics.min_insync_replicas, replicas.length);
-  const blocker = copies.find(({ role, node }) => role === "isr" && (node.state !== "up" || isCut(node.id, head.node.id)));
-  const reason = blocker && (blocker.node.state === "up" ? t("{node} cannot reach the leader", { node: blocker.node.id }) : stoppedText(blocker.node));
+  const blocker = head.node.state === "up" && blockerOf(partition, cluster);
+  const reason = blocker && (blocker.state === "up" ? t("{node} cannot reach the leader", { node: blocker.id }) : stoppedText(blocker));
   const counts = { count: number(isr.length), required: number(required), all: number(replicas.length - adding.length) };
   const inSync = t("{count} of {all} in sync", counts);
   return [
@@ -56,13 +71,12 @@ function replication({ head, copies, isr, adding, replicas }, { config, isCut })
   ];
 }
 
-function consumption({ name, head, groups, skipped, repeated }, { config, t_ns }) {
+function consumption({ head, groups, skipped, repeated }, { config, t_ns }) {
   const shared = groups.find(({ readers }) => readers.length > 1)?.readers.map(({ id }) => id).sort();
   const open = head?.spans.find(({ kind }) => kind === "open");
   const age_ns = t_ns - open?.since_ns;
   const blocks = groups.length > 0 && config.consumers.isolation === "read_committed" && age_ns > 1e6 * config.producers.transaction_ms + OVERDUE_NS;
   const unread = groups.find(({ readers, unprocessed }) => unprocessed > 0 && !readers.some(({ state }) => state === "up"));
-  const owner = unread?.members.find(({ state, fields }) => state !== "up" && fields.owned?.includes(name));
   const deleted = Math.max(0, ...groups.map((group) => (group.committed === undefined && !group.readers.length ? 0 : group.deleted)));
   const count = skipped && skipped.to - skipped.from;
   return [
@@ -71,7 +85,13 @@ function consumption({ name, head, groups, skipped, repeated }, { config, t_ns }
       "{count} records skipped: {node} committed them, then crashed", count, { ...counted(count), node: skipped.node })),
     deleted > 0 && bad(t("{count} deleted", counted(deleted)), tn("Retention deleted {count} unread record", "Retention deleted {count} unread records", deleted, counted(deleted))),
     blocks && bad(t("blocked"), t("A transaction left open at offset {offset} blocks consumers", { offset: number(open.from) })),
-    unread && (owner ? bad(t("no consumer"), t("No consumer is reading: {reason}", { reason: stoppedText(owner) })) : warn(t("no consumer"), t("No consumer is assigned"))),
+    unread && whyUnread(unread),
     repeated && warn(t("reprocessed"), t("Records have been processed more than once")),
   ];
+}
+
+function whyUnread({ owner }) {
+  if (!owner) return warn(t("unassigned"), t("No consumer is assigned"));
+  if (owner.state === "up") return warn(t("owner starting"), t("Not read yet: its owner {node} is fetching its offset", { node: owner.id }));
+  return bad(owner.state === "paused" ? t("owner paused") : t("owner down"), t("Not read: its owner {reason}", { reason: stoppedText(owner) }));
 }

@@ -6,7 +6,7 @@ import { refinements } from "../../trace/cluster.js";
 import { groupsOf } from "./consumer_groups.js";
 import { partitionsOf, sumOf } from "./partitions.js";
 import { signs } from "./picture/legend.js";
-import { HIGH_LAG } from "./problems.js";
+import { HIGH_LAG, blockerOf, clusterOf } from "./problems.js";
 import { adapt as statusAdapter } from "./status.js";
 
 export { Picture } from "./picture/picture.js";
@@ -28,17 +28,30 @@ export function adapt(kernel) {
 }
 
 /** The health of the partitions; see stage/adapters.js. */
-export function headline({ nodes, gauges }) {
-  if (!partitionsOf(nodes).length) return [];
+export function headline(frame) {
+  const { nodes, gauges } = frame;
+  const partitions = partitionsOf(nodes);
+  if (!partitions.length) return [];
   const counted = (key, title, tone) => (Number.isFinite(gauges[key]) ? [{ key, title, value: number(gauges[key]), tone: gauges[key] > 0 ? tone : "" }] : []);
   const behind = Math.min(gauges.committed_lag, gauges.lag) > HIGH_LAG;
   return [
+    ...stallLines(partitions, frame),
     ...counted("offline", t("offline partitions"), "bad").map((line) => ({ ...line, hint: t("This is the controller's view: the controller treats a crashed leader as alive until it fences that broker.") })),
     ...counted("under_replicated", t("under-replicated"), "warn"),
+    ...(gauges.under_min_isr > gauges.offline ? counted("under_min_isr", t("below min ISR"), "bad") : []),
     ...counted("committed_lag", t("consumer lag"), behind ? "warn" : ""),
     ...(behind && gauges.lag_gone_in !== 0 ? [{ key: "lag_gone_in", title: t("caught up"), value: prospect(gauges.lag_gone_in), tone: "" }] : []),
     ...groupsOf(nodes).filter(({ phase }) => phase !== "Stable").map(({ name, phase }) => ({ key: name, title: name, value: phase, tone: "warn" })),
   ];
+}
+
+/** Kafka's own metrics stay at 0 until the failed broker is fenced or dropped from the ISR. */
+function stallLines(partitions, frame) {
+  const cluster = clusterOf(frame);
+  const stalled = partitions.filter((partition) => blockerOf(partition, cluster)).length;
+  if (!stalled) return [];
+  const hint = t("An in-sync replica is down or unreachable, so nothing is committed. The other counters change only when Kafka detects this.");
+  return [{ key: "stalled", title: t("stalled partitions"), value: number(stalled), tone: "bad", hint }];
 }
 
 const prospect = (seconds) => (seconds > 0 ? t("in {count} s", { count: three(seconds) }) : t("never at this rate"));

@@ -7,24 +7,23 @@ import { illsOf } from "../../trace/usual.js";
 import { groupsOf } from "./consumer_groups.js";
 import { missingRecords } from "./deliveries.js";
 import { partitionsOf, sumOf } from "./partitions.js";
-import { HIGH_LAG, problemsOf } from "./problems.js";
+import { HIGH_LAG, clusterOf, problemsOf } from "./problems.js";
 import { replicasOf } from "./replicas.js";
 
 /** {partitions, controllers, brokers, producers, consumers, groups, config, cut, links}.
  *  A partition has the fields of `partitionsOf` and {copies: see replicas.js, head: the leader among them, slowest: of its groups, lost,
  *  skipped, repeated, problems, lagging}. A node is {node, status: a word or two, tone, lines: [{text, brief, tone, minor}]}.
  *  `usual`: see trace/usual.js. `since_ns`: the time by which the age of a transaction is measured. */
-export function sceneOf({ nodes, index, cut, links, t_ns }, { config, usual, deliveries, since_ns }) {
-  const cuts = new Set(cut.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]));
-  const context = { config, t_ns: since_ns, isCut: (a, b) => cuts.has(`${a} ${b}`) };
+export function sceneOf({ nodes, cut, links, t_ns }, { config, usual, deliveries, since_ns }) {
+  const context = { config, t_ns: since_ns, cluster: clusterOf({ nodes, cut }) };
   const partitions = partitionsOf(nodes, config).map((known) => {
-    const copies = replicasOf(known, (id) => nodes[index.get(id)]);
+    const copies = replicasOf(known, context.cluster.nodeOf);
     const partition = {
       ...known, copies, head: copies.find(({ role }) => role === "leader"), slowest: [...known.groups].sort((a, b) => b.lag - a.lag)[0],
       lost: config.producers.acks === "0" ? missingRecords(known, copies) : deliveries.lost(known, t_ns),
       skipped: skippedIn(known), repeated: deliveries.repeated(known, t_ns),
     };
-    const abandoned = known.groups.some(({ readers, members, backlog }) => backlog > 0 && !readers.length && members.some(({ state }) => state !== "up"));
+    const abandoned = known.groups.some(({ readers, owner, backlog }) => backlog > 0 && !readers.length && owner && owner.state !== "up");
     return { ...partition, problems: problemsOf(partition, context), lagging: known.backlog >= HIGH_LAG || abandoned };
   });
   const shares = sharesOf(partitions);
@@ -42,12 +41,12 @@ function skippedIn({ name, groups }) {
   return node && { from: node.fields.positions[name], to: node.fields.committed[name], node: node.id };
 }
 
-/** A consumer's id -> [{name, lag, backlog, lagging}] of its partitions. Each lag is counted once: for the furthest reader, else for the stopped owner. */
+/** A consumer's id -> [{name, lag, backlog, lagging}] of its partitions. Each lag is counted once, for the owner. */
 function sharesOf(partitions) {
   const shares = new Map();
   for (const { name, groups, lagging } of partitions) {
-    for (const { readers, members, lag, backlog } of groups) {
-      const owners = readers.length ? readers : members.filter(({ fields }) => fields.owned?.includes(name)).sort((a, b) => (b.state === "up") - (a.state === "up")).slice(0, 1);
+    for (const { readers, owner, lag, backlog } of groups) {
+      const owners = readers.length ? readers : [owner].filter(Boolean);
       owners.forEach(({ id }, nth) => shares.set(id, [...(shares.get(id) ?? []), { name, lag: nth ? 0 : lag, backlog: nth ? 0 : backlog, lagging }]));
     }
   }

@@ -5,7 +5,7 @@ import { t } from "../../../lib/text.js";
 import { cross } from "../../../marks/badge.js";
 import { axisOf, drawLog } from "./records.js";
 
-export const roleNames = () => ({ leader: t("Leader"), isr: "ISR", elr: "ELR", out: t("Out of sync") });
+const roleNames = () => ({ leader: t("Leader"), isr: "ISR", elr: "ELR", out: t("Out of sync") });
 export const lagText = (lag) => t("lag {count}", { count: number(lag) });
 
 /** `panel`: see layout.js. `statuses`: node id -> its card in the scene. `marked(id)`: the colour of a node's outline, if it has one. */
@@ -97,7 +97,7 @@ function drawRecords(brush, axis, row, copy, { mark, end, head, problems }, labe
   const [left, right] = gaps.sort((a, b) => b[1] - b[0] - (a[1] - a[0]))[0];
   if (copy.end >= end || right - left < 60) return;
   const count = number(end - copy.end);
-  const tone = copy.role === "isr" && !problems.some(({ blocker }) => blocker === copy) ? "" : "warn";
+  const tone = copy.role === "isr" && !problems.some(({ blocker }) => blocker === copy.node) ? "" : "warn";
   brush.box({ ...band, x: left + 3, width: right - left - 6 }, { fill: brush.tint(tone, null), radius: 3 });
   brush.label((left + right) / 2, y, [head && t("{count} behind the leader", { count }), t("{count} behind", { count })], { align: "center", room: right - left - 8, whole: true, weight: tone ? 600 : 400, colour: brush.ink(tone) });
 }
@@ -122,9 +122,9 @@ function drawOffsets(brush, axis, y, mark, least) {
 /** The lag as a bar up to the high watermark, and markers for the committed offset and the position. */
 function drawProgress(brush, axis, { x: least, y, height }, { slowest, groups, mark, lagging, skipped }) {
   const { theme } = brush;
-  const colour = lagging ? theme.failed : theme.accent;
+  const colour = theme.accent;
   const { committed, position, readers, lag } = slowest;
-  if (lag > 0) brush.rect(axis.at(mark - lag), y + 1, Math.max(2, axis.at(mark) - axis.at(mark - lag)), 4, colour, lagging ? 1 : 0.5);
+  if (lag > 0) brush.rect(axis.at(mark - lag), y + 1, Math.max(2, axis.at(mark) - axis.at(mark - lag)), 4, lagging ? theme.failed : colour, lagging ? 1 : 0.5);
   if (skipped) brush.box({ x: axis.at(skipped.from), y: y - 1, width: Math.max(4, axis.at(skipped.to) - axis.at(skipped.from)), height: 7 }, { fill: theme.failedSoft, stroke: theme.failed, radius: 0 });
   const top = y + (height >= 24 ? 8 : 5);
   const markers = [

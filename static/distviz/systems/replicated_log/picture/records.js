@@ -6,6 +6,7 @@ import { hueColour } from "../../../marks/hue.js";
 
 const BREAK = 12; // px
 const HISTORY = 0.4; // of the width
+export const HISTORY_ALPHA = 0.35;
 
 /** {start, split: the offset of the first cell, end, cell: its width, left, cells: the x of the first cell, right, broken, at(offset): x}. */
 export function axisOf({ copies, mark }, left, width, cell) {
@@ -61,7 +62,7 @@ function drawHistory(brush, axis, { y, height }, { from, to, epoch, kind }, look
   const x = axis.at(from);
   const width = Math.max(kind === "duplicate" ? 2 : 0.5, Math.min(axis.at(to), axis.historyEnd) - x);
   const plain = kind === "record" && !look.stroke;
-  brush.box({ x, y, width, height }, { ...look, ...((plain || kind === "marker") && { alpha: 0.35 }), radius: width > 12 && height >= 8 ? 3 : 0 });
+  brush.box({ x, y, width, height }, { ...look, ...((plain || kind === "marker") && { alpha: HISTORY_ALPHA }), radius: width > 12 && height >= 8 ? 3 : 0 });
   if (kind === "diverged" && height >= 14) brush.label(x + width / 2, y + height / 2, t("missing from the leader"), { align: "center", colour: look.ink, room: width - 6, whole: true });
   if (!labelled || !plain || height < 11) return;
   const text = epoch < 0 ? t("older records") : t("epoch {epoch}", { epoch });
