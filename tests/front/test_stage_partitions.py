@@ -43,6 +43,16 @@ def test_lag_starts_at_the_committed_offset_or_else_the_position(ask, committed,
     assert (partition["lag"], partition["backlog"], partition["groups"][0]["unprocessed"]) == (lag, backlog, 2)
 
 
+@pytest.mark.proof
+@pytest.mark.parametrize(("members", "owner"), [({"consumer-4.1": ["t0-0"]}, "consumer-4"), ({}, None)])
+def test_crashed_consumer_owns_its_partition_until_the_coordinator_removes_it(ask, members, owner):
+    there = nodes()
+    there[1]["fields"] |= {"offsets": {}, "groups": {"group-0": {"members": members}}}
+    there[2] |= {"state": "down", "fields": {"group": "group-0", "member": "consumer-4.1", "owned": ["t0-0"]}}
+    (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", there, {"consumers": {"protocol": "classic", "groups": 1}})
+    assert (partition["groups"][0]["owner"] or {}).get("id") == owner
+
+
 def test_leaderless_partition_shows_longest_remaining_log(ask):
     (partition,) = ask("systems/replicated_log/partitions.js", "partitionsOf", nodes(leader=None, isr=[]))
     assert partition["leader"] is None and partition["end"] == 4

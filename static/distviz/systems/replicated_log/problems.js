@@ -93,5 +93,5 @@ function consumption({ head, groups, skipped, repeated }, { config, t_ns }) {
 function whyUnread({ owner }) {
   if (!owner) return warn(t("unassigned"), t("No consumer is assigned"));
   if (owner.state === "up") return warn(t("owner starting"), t("Not read yet: its owner {node} is fetching its offset", { node: owner.id }));
-  return bad(owner.state === "paused" ? t("owner paused") : t("owner down"), t("Not read: its owner {reason}", { reason: stoppedText(owner) }));
+  return bad(owner.state === "paused" ? t("owner paused") : t("owner down"), t("Owner {reason}: nothing is read", { reason: stoppedText(owner) }));
 }

@@ -26,7 +26,7 @@ const message = (isResponse) => (brush, x, y) => brush.message(x + 5.5, y, isRes
 const marks = (epoch = 0) => [
   { draw: cell("record", epoch), text: t("record (last digits of its offset; colour: leader epoch)"), brief: t("record") },
   { draw: cell("record", epoch, false), text: t("not yet committed"), brief: t("uncommitted") },
-  { draw: history(epoch), width: 19, text: t("older records, on a smaller scale"), brief: t("older records") },
+  { draw: history(epoch), width: 19, text: t("older records, on a smaller scale"), brief: t("older records"), minor: true },
   { draw: (brush, x, y) => brush.rect(x + 1, y - 6, 2.5, 12, brush.theme.ink), width: 4, text: t("high watermark: readable up to here"), brief: t("high watermark") },
   { draw: role("isr"), width: 34, text: t("in-sync replica") },
   { draw: role("elr"), width: 34, text: t("eligible leader replica: out of sync, but has every committed record"), brief: t("eligible leader replica"), when: "elr" },
@@ -58,12 +58,13 @@ function acksEntry(acks) {
     1: [t("acks=1: acknowledged once the leader has it"), t("acks=1: wait for the leader only")],
     0: [t("acks=0: the producer waits for no acknowledgement"), t("acks=0: do not wait")],
   }[acks];
-  return { width: 0, text, brief };
+  return { width: 0, text, brief, minor: true };
 }
 
 /** {items: [{draw, text, x, y, width}] relative to its top left corner, height, inset}. `roomy`: whether the longer texts are used.
- *  `unnamed`: the controllers have no space for their status. `tiled`: partitions have no space for theirs. `lines`: at most. */
-export function legendOf(brush, { partitions, consumers, brokers, producers, controllers, config, cut, links }, width, { roomy, unnamed, tiled, lines }) {
+ *  `unnamed`: the controllers have no space for their status. `tiled`: partitions have no space for theirs. `lines`: at most.
+ *  `cramped`: minor entries are left out. */
+export function legendOf(brush, { partitions, consumers, brokers, producers, controllers, config, cut, links }, width, { roomy, cramped, unnamed, tiled, lines }) {
   const nodes = [controllers, brokers, producers, consumers].flat().map(({ node }) => node);
   const present = new Set(partitions.flatMap(({ copies }) => copies.flatMap((copy) => [copy.role, ...copy.spans.map(({ kind }) => kind)])));
   for (const { problems, lagging } of tiled ? partitions : []) present.add(problems[0]?.tone ?? (lagging && "bad"));
@@ -76,7 +77,7 @@ export function legendOf(brush, { partitions, consumers, brokers, producers, con
     { draw: (pen, x, y) => pen.line(x, y, x + 11, y, pen.theme.unknown, 2), text: `${link.src} → ${link.dst} ${alteration(link)}` }));
   let [x, y] = [0, LINE / 2];
   const shown = marks(partitions[0]?.batches.at(-1)?.epoch).filter(({ when }) => !when || conditions[when] || present.has(when));
-  const items = [...shown, ...altered, ...(producers.length ? [acksEntry(config.producers.acks)] : [])].map((mark) => {
+  const items = [...shown, ...altered, ...(producers.length ? [acksEntry(config.producers.acks)] : [])].filter(({ minor }) => !(minor && cramped)).map((mark) => {
     const item = { width: 11, ...mark, text: roomy ? mark.text : mark.brief ?? mark.text };
     const extent = item.width + 4 + brush.width(item.text);
     if (x > 0 && x + extent > width) [x, y] = [0, y + LINE + (roomy ? 3 : 0)];
