@@ -78,6 +78,56 @@ def test_the_first_answer_is_kept_and_counts_as_progress(page):
     expect(page.locator("[data-done]")).to_have_text(re.compile(r"^0 of "))
 
 
+def test_a_double_click_answers_once(page):
+    page.emulate_media(reduced_motion="reduce")
+    open_concept(page, f"/learn/{CONCEPT}/")
+    answer(page, right=True)
+    page.get_by_role("button", name="Ask me again").dispatch_event("click", {"detail": 2})
+    expect(page.locator(".predict-result")).to_contain_text(library.page(CONCEPT).question.explanation.en)
+
+
+def test_answering_by_keyboard_on_a_phone_keeps_the_focus_and_shows_the_verdict(page):
+    page.emulate_media(reduced_motion="reduce")
+    page.set_viewport_size({"width": 390, "height": 640})
+    open_concept(page, f"/learn/{CONCEPT}/")
+    page.locator(".predict input").first.check()
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("button", name="Ask me again")).to_be_focused()
+    verdict = page.get_by_role("link", name="Read the explanation")
+    expect(verdict).to_be_in_viewport()
+    verdict.click()
+    expect(page.locator(".predict-result")).to_be_in_viewport()
+
+
+def test_an_answer_counts_only_once_it_is_saved_and_can_be_sent_again(page):
+    page.emulate_media(reduced_motion="reduce")
+    page.route("**/api/course/answers/", lambda route: route.fulfill(status=503), times=2)
+    open_concept(page, f"/learn/{CONCEPT}/")
+    for right in (False, True):
+        with page.expect_response("**/api/course/answers/"):
+            answer(page, right)
+        expect(page.locator(".predict-result")).to_contain_text("could not be saved")
+        page.get_by_role("button", name="Ask me again").click()
+    expect(page.locator("[data-done]")).to_have_text(re.compile("^0 of "))
+    page.get_by_role("button", name="Try again").click()
+    expect(page.locator("[data-done]")).to_have_text(re.compile("^1 of "))
+    assert page.request.get("/api/course/progress/").json()["answers"][CONCEPT] != library.page(CONCEPT).question.answer
+    page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
+
+
+def test_the_back_button_shows_the_current_progress(page):
+    page.emulate_media(reduced_motion="reduce")
+    page.goto("/learn/glossary/")  # pages are cached by cookie, and the first visit sets it
+    page.goto("/learn/")
+    open_concept(page, f"/learn/{CONCEPT}/")
+    with page.expect_response("**/api/course/answers/"):
+        answer(page, right=True)
+    page.go_back()
+    expect(page.locator("[data-done]")).to_have_text(re.compile("^1 of "))
+    page.go_forward()
+    expect(page.locator(".predict-result")).to_contain_text("Correct.")
+
+
 def test_a_picture_that_fails_to_load_says_so_and_can_be_retried(page):
     page.route("**/learn/*/trace/**", lambda route: route.fulfill(status=503), times=1)
     page.goto(f"/learn/{CONCEPT}/")

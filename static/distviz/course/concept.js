@@ -1,5 +1,6 @@
 // A concept's page: its live picture, its question and the learner's progress.
 
+import { ignoreSecondClick } from "../lib/double_click.js";
 import { effect, html, render, signal } from "../lib/html.js";
 import { setRewordedSentences } from "../inspector/values.js";
 import { setFieldLabels } from "../marks/field_labels.js";
@@ -9,7 +10,7 @@ import { startLoop } from "../stage/animation_loop.js";
 import { onlooker } from "../stage/branching.js";
 import { Desk } from "../stage/stage_state.js";
 import { LivePicture } from "./live_picture.js";
-import { markProgress } from "./marks.js";
+import { markProgress, refreshOnReturn } from "./marks.js";
 import { Prediction } from "./prediction.js";
 import { openProgress, recordAnswer } from "./progress.js";
 import { Question } from "./question.js";
@@ -21,20 +22,15 @@ export function starter({ adapter }) {
 }
 
 function start(root, data, kernel) {
-  const progress = openProgress(data.progress);
-  markProgress(progress);
   showCurrentChapter();
+  root.addEventListener("click", ignoreSecondClick);
   setFieldLabels(kernel.fieldLabels?.());
   setRewordedSentences(data.reworded);
   const desk = new Desk(data, kernel);
   desk.inspecting = signal(false);
-  const prediction = new Prediction(desk, data.question, progress.answers[data.concept]);
+  const prediction = new Prediction(desk, data.question);
   effect(() => root.classList.toggle("revealed", prediction.revealed.value));
-  const record = (choice) => {
-    progress.answers[data.concept] ??= choice;
-    markProgress(progress);
-    return recordAnswer(data.concept, choice);
-  };
+  const record = trackProgress(data, prediction);
   const pictures = [];
   const load = () => loadTraces(prediction, data, pictures);
   const place = root.querySelector("[data-live]");
@@ -42,6 +38,26 @@ function start(root, data, kernel) {
   render(html`<${LivePicture} prediction=${prediction} acting=${onlooker(desk)} pictures=${pictures} load=${load} />`, place);
   render(html`<${Question} prediction=${prediction} record=${record} />`, root.querySelector("[data-question]"));
   load();
+}
+
+/** Shows the learner's progress. Returns the function that stores their first answer and resolves to whether it could. */
+function trackProgress(data, prediction) {
+  let progress;
+  const show = (latest) => {
+    progress = latest;
+    markProgress(progress);
+    prediction.restore(progress.answers[data.concept]);
+  };
+  show(openProgress(data.progress));
+  refreshOnReturn(show);
+  let first;
+  return async (choice) => {
+    first ??= choice;
+    if (!(await recordAnswer(data.concept, first))) return false;
+    progress.answers[data.concept] ??= first;
+    markProgress(progress);
+    return true;
+  };
 }
 
 async function loadTraces(prediction, data, pictures) {

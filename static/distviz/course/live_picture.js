@@ -5,6 +5,7 @@ import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { Lane } from "../stage/lane.js";
+import { Verdict } from "./question.js";
 
 const STEPS = 200;
 
@@ -20,7 +21,8 @@ export function LivePicture({ prediction, acting, pictures, load }) {
         : html`<p>${state}</p><button type="button" class="button" onClick=${load}>${t("Try again")}</button>`}</div>`}
     </div>
     ${desk.kernel.Legend && html`<${desk.kernel.Legend} />`}
-    <${Scrubber} prediction=${prediction} />`;
+    <${Scrubber} prediction=${prediction} />
+    ${prediction.revealed.value && html`<a class="live-verdict" href="#question"><${Verdict} prediction=${prediction} /> ${t("Read the explanation")} ↓</a>`}`;
 }
 
 function Scrubber({ prediction }) {

@@ -1,6 +1,7 @@
 // Marks what a learner has done on the course's pages, which the server renders without progress.
 
 import { t } from "../lib/text.js";
+import { loadProgress } from "./progress.js";
 
 /** `progress`: see progress.js. */
 export function markProgress({ answers, scenarios, challenges }) {
@@ -18,6 +19,13 @@ export function markProgress({ answers, scenarios, challenges }) {
     const next = document.querySelector("[data-scenario]:not(.done)");
     for (const item of all("[data-scenario]")) item.classList.toggle("next", item === next);
   }
+}
+
+/** Calls `show(progress)` after Back or Forward, where browsers display the page as they cached it. */
+export function refreshOnReturn(show) {
+  const refresh = () => loadProgress().then((progress) => progress && show(progress));
+  addEventListener("pageshow", ({ persisted }) => persisted && refresh());
+  if (performance.getEntriesByType("navigation")[0]?.type === "back_forward") refresh();
 }
 
 function markChapter(chapter) {

@@ -1,7 +1,7 @@
 // The course's first page: shows the learner's progress and where to continue.
 
 import { t } from "../lib/text.js";
-import { markProgress } from "./marks.js";
+import { markProgress, refreshOnReturn } from "./marks.js";
 import { openProgress, resetProgress } from "./progress.js";
 
 /** Assigned work comes first. Elsewhere, an unsolved challenge does not hold up the later concepts. */
@@ -11,21 +11,25 @@ const NEXT = [
 ];
 
 export function start(root, data) {
-  const progress = openProgress(data.progress);
-  markProgress(progress);
-  const begun = Object.keys(progress.answers).length + progress.scenarios.length > 0;
-  const next = NEXT.map((selector) => root.querySelector(selector)).find(Boolean);
-  const button = root.querySelector("[data-continue]");
-  button.href = next?.href ?? root.querySelector(".course-project a").href;
-  if (!next) button.textContent = t("Build your own");
-  else if (begun) button.textContent = t("Continue: {title}", { title: next.firstChild.textContent });
+  show(root, openProgress(data.progress));
+  refreshOnReturn((progress) => show(root, progress));
   const note = root.querySelector("[data-kept]");
   note.textContent = data.progress ? t("Your progress is saved as you go.") : t("Your progress is saved in this browser only.");
-  const reset = root.querySelector("[data-reset]");
-  reset.hidden = !begun;
-  reset.addEventListener("click", async () => {
+  root.querySelector("[data-reset]").addEventListener("click", async () => {
     if (!confirm(t("Delete your answers and the list of scenarios you have watched?"))) return;
     if (await resetProgress()) location.reload();
     else note.textContent = t("Your progress could not be reset. Try again.");
   });
+}
+
+function show(root, progress) {
+  markProgress(progress);
+  const begun = Object.keys(progress.answers).length + progress.scenarios.length > 0;
+  root.querySelector("[data-reset]").hidden = !begun;
+  const next = NEXT.map((selector) => root.querySelector(selector)).find(Boolean);
+  const button = root.querySelector("[data-continue]");
+  button.href = next?.href ?? root.querySelector(".course-project a").href;
+  if (!next) button.textContent = t("Build your own");
+  else if (next.dataset.challenge) button.textContent = next.firstChild.textContent;
+  else if (begun) button.textContent = t("Continue: {title}", { title: next.firstChild.textContent });
 }

@@ -6,15 +6,14 @@ const LEAD_IN_S = 5;
 const OUTCOME_S = 7;
 
 export class Prediction {
-  /** `question`: see simulator/runs/course/content.py. `answered`: the learner's earlier choice, if any. */
-  constructor(desk, question, answered) {
+  /** `question`: see simulator/runs/course/content.py. */
+  constructor(desk, question) {
     this.desk = desk;
     this.question = question;
-    const known = question.choices.some(({ key }) => key === answered);
     /** The key of the choice that was submitted, or null. */
-    this.choice = signal(known ? answered : null);
+    this.choice = signal(null);
     /** Whether the outcome has been reached, so that the answer may be shown. */
-    this.revealed = signal(known);
+    this.revealed = signal(false);
     /** "loading", "ready", or the reason why there is no picture. */
     this.picture = signal("loading");
     this.#limit();
@@ -29,6 +28,14 @@ export class Prediction {
   /** The latest time that may be shown. */
   get end_ns() {
     return this.choice.value === null ? this.question.pause_ns : this.question.until_ns;
+  }
+
+  /** Shows an earlier answer with its result. A key that is not one of the choices is ignored. */
+  restore(key) {
+    if (!this.question.choices.some((choice) => choice.key === key)) return;
+    this.choice.value = key;
+    this.revealed.value = true;
+    this.#limit();
   }
 
   /** Submits a choice and plays the outcome. */

@@ -12,6 +12,11 @@ export function openProgress(onServer) {
   return onServer ?? stored();
 }
 
+/** Resolves to the progress as it is now, or to false if the server does not respond. */
+export async function loadProgress() {
+  return inBrowser ? stored() : ask("GET", "/api/course/progress/").catch(refused);
+}
+
 /** Records a choice, unless the question was answered before. Resolves to whether it was stored. */
 export function recordAnswer(concept, choice) {
   if (!inBrowser) return send("POST", "/api/course/answers/", { concept, choice });
@@ -31,14 +36,13 @@ export function resetProgress() {
   return inBrowser ? store({}) : send("DELETE", "/api/course/progress/");
 }
 
-async function send(...request) {
-  try {
-    await ask(...request);
-    return true;
-  } catch (error) {
-    if (error instanceof Refusal) return false;
-    throw error;
-  }
+function send(...request) {
+  return ask(...request).then(() => true, refused);
+}
+
+function refused(error) {
+  if (error instanceof Refusal) return false;
+  throw error;
 }
 
 function stored() {
@@ -51,11 +55,11 @@ function stored() {
   return { answers: { ...found?.answers }, scenarios: Array.isArray(found?.scenarios) ? found.scenarios : [], challenges: [] };
 }
 
-function store(progress) {
+async function store(progress) {
   try {
     localStorage.setItem(KEY, JSON.stringify(progress));
-    return Promise.resolve(true);
+    return true;
   } catch {
-    return Promise.resolve(false);
+    return false;
   }
 }

@@ -11,7 +11,11 @@ export function Question({ prediction, record }) {
   const [unsaved, setUnsaved] = useState(false);
   const choice = prediction.choice.value;
   const revealed = prediction.revealed.value;
-  const submit = async (event) => {
+  const save = async () => {
+    setUnsaved(false);
+    setUnsaved(!(await record(selected)));
+  };
+  const submit = (event) => {
     event.preventDefault();
     if (revealed) {
       setSelected(null);
@@ -19,9 +23,10 @@ export function Question({ prediction, record }) {
     }
     if (choice !== null) return prediction.reveal();
     if (selected === null) return;
+    event.currentTarget.querySelector("[type=submit]").focus({ preventScroll: true }); // a disabled choice would lose the focus
     prediction.choose(selected);
     document.querySelector(".live").scrollIntoView({ block: "nearest", behavior: "smooth" }); // on a phone, it is above the question
-    setUnsaved(!(await record(selected)));
+    save();
   };
   return html`<form onSubmit=${submit}>
     <p class="predict-label">${choice === null ? t("Predict first") : t("Your prediction")}</p>
@@ -32,18 +37,19 @@ export function Question({ prediction, record }) {
         <input type="radio" name="choice" value=${key} required checked=${key === (choice ?? selected)} onChange=${() => setSelected(key)} />
         <span>${label}</span>${revealed && key === question.answer && icon("check")}</label>`)}
     </fieldset>
-    <div class="predict-result" role="status">${revealed && html`<${Result} question=${question} choice=${choice} />`}
-      ${unsaved && html`<p class="field-error">${t("Your answer could not be saved.")}</p>`}</div>
-    <button class=${`button large ${choice === null ? "primary" : ""}`}>${choice === null ? html`${icon("play")} ${t("Run it and see")}`
+    <div class="predict-result" role="status">${revealed && html`<p><${Verdict} prediction=${prediction} /> ${question.explanation}</p>`}
+      ${unsaved && html`<p class="field-error">${t("Your answer could not be saved.")} <button type="button" class="link-button" onClick=${save}>${t("Try again")}</button></p>`}</div>
+    <button type="submit" class=${`button large ${choice === null ? "primary" : ""}`}>${choice === null ? html`${icon("play")} ${t("Run it and see")}`
       : revealed ? t("Ask me again") : t("Skip to the result")}</button>
   </form>`;
 }
 
-function grade(key, choice, answer) {
-  return key === answer ? "right" : key === choice ? "wrong" : "other";
+/** Whether the submitted choice was right. */
+export function Verdict({ prediction }) {
+  const right = prediction.choice.value === prediction.question.answer;
+  return html`<b class=${`predict-verdict ${right ? "right" : "wrong"}`}>${right ? t("Correct.") : t("Not what happened.")}</b>`;
 }
 
-function Result({ question, choice }) {
-  const right = choice === question.answer;
-  return html`<p><b class=${right ? "right" : "wrong"}>${right ? t("Correct.") : t("Not what happened.")}</b> ${question.explanation}</p>`;
+function grade(key, choice, answer) {
+  return key === answer ? "right" : key === choice ? "wrong" : "other";
 }
