@@ -22,5 +22,6 @@ export function NextStep({ story }) {
 function Offer({ step }) {
   const label = html`<small>${caption(step.kind)}</small> <span>${step.title}</span>`;
   if (!step.post) return html`<a class="story-offer" href=${step.url}>${label}</a>`;
-  return html`<form method="post" action=${step.url}><input type="hidden" name="csrfmiddlewaretoken" value=${csrf()} /><button class="story-offer">${label}</button></form>`;
+  return html`<form method="post" action=${step.url}><input type="hidden" name="csrfmiddlewaretoken" value=${csrf()} />
+    <button class="story-offer" onClick=${(event) => event.detail > 1 && event.preventDefault()}>${label}</button></form>`;
 }

@@ -13,8 +13,10 @@ export function StoryPanel({ desk, acting }) {
   const beats = story.applicable.value;
   const current = story.current.value;
   const diverged = beats.length < story.beats.length && !beats.at(-1)?.taken;
+  const intro = current < 0 && !diverged && opening(desk.scenario?.text ?? "");
   return html`<section class="story" aria-label=${t("What is happening")}>
     <h2>${t("What is happening")}${current >= 0 && html` <span class="story-count">${t("{number} of {count}", { number: beats[current].number, count: story.beats.length })}</span>`}</h2>
+    ${intro && html`<p class="story-intro">${intro}</p>`}
     <ol aria-live="polite" aria-relevant="additions">${beats.map((beat, index) => html`<li key=${index} aria-current=${index === current ? "step" : undefined}>
       <button type="button" class="story-title" onClick=${() => story.show(index)}><span class="story-number">${beat.number}</span>${beat.title}</button>
       ${index === current && html`<p>${beat.lane !== undefined && html`<b>${t("In “{title}”:", desk.lanes.value[beat.lane])}</b> `}<${Linked} desk=${desk} text=${beat.text} /></p>`}</li>`)}</ol>
@@ -22,6 +24,11 @@ export function StoryPanel({ desk, acting }) {
     <${Steps} desk=${desk} acting=${acting} story=${story} beats=${beats} current=${current} diverged=${diverged} />
     <${NextStep} story=${story} />
   </section>`;
+}
+
+/** The first sentences of `text` that fit the panel. */
+function opening(text) {
+  return text.match(/^.{1,72}[。？！]|^.{1,160}[.?!](?!\S)/s)?.[0] ?? text;
 }
 
 function Steps({ desk, acting, story, beats, current, diverged }) {
