@@ -1,11 +1,11 @@
 """In the running product, a teacher trims the course and assigns it, a learner joins, and a finished story leads on."""
 
 import re
+from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import expect
 
-from simulator.runs.course.sequence import scenarios_of
 from simulator.scenarios.course import library
 from simulator.scenarios.library import builtin
 from tests.browser.test_accessibility import barriers, post
@@ -14,6 +14,7 @@ pytestmark = pytest.mark.proof
 
 DESKTOP = {"width": 1440, "height": 900}
 """An audit ends at a phone's size."""
+TITLE = "Spring_term_section_B_on_Tuesday_and_Thursday_afternoons_in_room_101"
 
 
 def selected(page, name: str) -> list[str]:
@@ -42,14 +43,16 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
 
     page.get_by_role("link", name="Assign to a class").click()
     page.set_viewport_size(DESKTOP)
-    page.get_by_label("Title").fill("Spring")
+    page.get_by_label("Title").fill(TITLE)
     page.get_by_label(f"Due date (optional): {third.title.en}").fill("2020-03-01")
     for course in ("This site's course", "Short course"):  # switching keeps the input
         page.get_by_role("link", name=course).click()
         expect(page.get_by_role("link", name=course)).to_have_attribute("aria-current", "true")
         page.wait_for_load_state("networkidle")
-    expect(page.get_by_label("Title")).to_have_value("Spring")
+    expect(page.get_by_label("Title")).to_have_value(TITLE)
     found += barriers(page)
+    second_click = "(button) => button.dispatchEvent(new MouseEvent('click', { detail: 2, bubbles: true, cancelable: true }))"
+    assert not page.get_by_role("button", name="Create link").evaluate(second_click), "a double click would create two classes"
     page.get_by_role("button", name="Create link").click()
     page.wait_for_url(re.compile("/classes/[0-9a-f-]{36}/"))
     link, teacher = page.url, page.context.cookies()
@@ -60,6 +63,8 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
     found += barriers(page)
     page.get_by_role("button", name="Join the class").click()
     page.wait_for_url("**/learn/")
+    expect(page.get_by_role("link", name=f"Class: {TITLE}")).to_have_attribute("href", urlsplit(link).path)
+    assert page.locator(".course-intro h1").bounding_box()["width"] < page.viewport_size["width"]
     post(page, "/api/course/answers/", concept=concepts[0], choice=library.page(concepts[0]).question.answer)
 
     page.context.clear_cookies()
@@ -71,8 +76,8 @@ def test_a_teacher_reorders_the_course_and_sees_a_learners_answer(staff):
 
 
 def test_a_finished_story_is_recorded_and_leads_to_the_concepts_next_scenario(page):
-    concept = next(key for key in library.chapters()["cap"].concepts if len(scenarios_of(key)) > 1)
-    first, second = scenarios_of(concept)[:2]
+    concept = next(key for key in library.chapters()["cap"].concepts if len(library.page(key).scenarios) > 1)
+    first, second = library.page(concept).scenarios[:2]
     page.emulate_media(reduced_motion="reduce")
     page.goto("/runs/")
     page.goto(f"/runs/{post(page, '/api/runs/', scenario=first)['id']}/?concept={concept}")
@@ -90,3 +95,14 @@ def test_a_finished_story_is_recorded_and_leads_to_the_concepts_next_scenario(pa
     offer.click()
     expect(page).to_have_title(f"{builtin()[second].title.en} · distviz")
     expect(panel.get_by_role("link", name="Back to")).to_be_visible()
+
+
+def test_a_story_opens_with_the_scenarios_description(page):
+    page.emulate_media(reduced_motion="reduce")
+    page.goto("/runs/")
+    page.goto(f"/runs/{post(page, '/api/runs/', scenario='one-slow-server')['id']}/?t=0")
+    intro = page.locator(".story-intro")
+    expect(intro).to_have_text(re.compile(r"^.{1,160}\.$"))
+    assert builtin()["one-slow-server"].text.en.startswith(intro.inner_text())
+    page.locator(".story-title").first.click()
+    expect(intro).to_have_count(0)

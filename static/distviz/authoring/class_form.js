@@ -1,6 +1,9 @@
 // The form of a class: keeps each chapter's checkbox and due date consistent, and keeps the input when the course changes.
 
+import { ignoreSecondClick } from "../lib/double_click.js";
+
 export function start(root) {
+  root.addEventListener("click", ignoreSecondClick);
   const rows = [...root.querySelectorAll(".class-chapters > li")].map((row) => [row.querySelector("[type=checkbox]"), row.querySelector("[type=date]")]);
   for (const [assigned, due] of rows) {
     due.addEventListener("change", () => (assigned.checked ||= Boolean(due.value)));

@@ -1,8 +1,10 @@
 // The admin's course editor. It only moves rows: the form submits its checkboxes in document order.
 
+import { ignoreSecondClick } from "../lib/double_click.js";
 import { t } from "../lib/text.js";
 
 export function start(root) {
+  root.addEventListener("click", ignoreSecondClick);
   const editor = root.querySelector(".course-editor");
   const announce = (row) => {
     const rows = [...row.parentElement.children];
