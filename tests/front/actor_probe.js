@@ -1,5 +1,6 @@
 // Draws an actor system's picture on canvases that record their texts and paths. Used by test_protocol_pictures.py.
 
+import { STEPS } from "/static/distviz/layouts/ways.js";
 import { readTheme } from "/static/distviz/lib/canvas.js";
 import { actors } from "/static/distviz/stage/adapter_actors.js";
 import { LOOK } from "/static/distviz/trace/messages.js";
@@ -105,6 +106,8 @@ export function look(width, height, t_ns) {
         && !texts.some((text) => inLegend(text) && text.text === words)).map(([, words]) => words),
     ],
     kinds: [...new Set(flying.map((at) => store.system.messages[buffer.kind[at]].title))],
+    buried: picture.wires.all().filter(({ points }) => picture.boxes.some((box) => inside(box, { x: points[STEPS], y: points[STEPS + 1] }))).length,
+    chipsOverlap: picture.wires.labels.some((a, nth, all) => all.slice(nth + 1).some((b) => meet(a, b))),
     linksDown: links.paths().some(({ form }) => form === "arc,fill,stroke"),
     logRows: picture.area ? picture.logs.length : 0,
   };

@@ -123,6 +123,11 @@ def test_log_of_a_deposed_leader_does_not_look_like_the_leaders(page, site, key)
         assert "leader" in seen["legend"] and any("old leader" in line for line in seen["legend"]), size
 
 
+def test_links_and_their_chips_are_not_hidden(page, site):
+    assert Probe(page, site, "store-write-skew").look(SIZES[2], 2)["buried"] == 0
+    assert not Probe(page, site, "store-cut-available").look(SIZES[2], 40)["chipsOverlap"]
+
+
 def test_legend_and_cards_show_nothing_from_after_the_cursor(page, site):
     duel = Probe(page, site, "paxos-duel")
     assert "Preempted" not in duel.look(DESK, 0.15)["legend"] and "Preempted" in duel.look(DESK, 1)["legend"]

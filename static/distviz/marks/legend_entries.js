@@ -33,8 +33,8 @@ const MARKS = {
 };
 
 function drawCutSample(context, x, y, theme) {
-  drawWire(context, [x - 10, y, x + 10, y], theme.failed, 1, [3, 2]);
-  cutChip(context, x, y, 5.5, theme);
+  drawWire(context, [x - 8, y, x + 8, y], theme.failed, 1, [2, 1.5]);
+  cutChip(context, x, y, 5, theme);
 }
 
 /** The entry of a shared mark, by its key in MARKS. */

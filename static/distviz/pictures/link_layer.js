@@ -126,10 +126,11 @@ export class Wires {
     return oneWayChip(context, x, y, size + 1, Math.atan2(y1 - y0, x1 - x0) + (there ? 0 : Math.PI), theme);
   }
 
-  /** The point of a way, near its middle, that no node covers. */
+  /** The point of a way, near its middle, that no node covers, and if possible no label or chip. */
   seen(one, size) {
     const points = CHIP_AT.map((share) => along(one, share, false, [0, 0], 0));
-    return points.find(([x, y]) => boxAt(this.boxes, x, y, size) < 0) ?? points[0];
+    const open = points.filter(([x, y]) => boxAt(this.boxes, x, y, size) < 0);
+    return open.find(([x, y]) => boxAt(this.labels, x, y, size) < 0) ?? open[0] ?? points[0];
   }
 
   #mark(context, name, index, theme) {

@@ -8,9 +8,11 @@ export const PADDING = 0.9;
 const FONT = { least: 11, most: 20, minor: 0.8 };
 const LEAST = { width: 26, height: 18 };
 const APART = 10;
+/** The share of the space between two tiers that the links within the first may take. */
+const ARC_SHARE = 0.6;
 
 /** Places `tiers`: [{places: of its nodes, width: of a card in font sizes, lines: of text in a card, minor: drawn smaller, peers: whether
- *  its nodes talk to each other, which only the last tier has room for}]. `prefer`: "rows" or "columns".
+ *  the last tier gets room for links between its nodes}]. `prefer`: "rows" or "columns".
  *  Returns {boxes: [{x, y, width, height, font, tier}], rows, arcs: px for the links between peers}, or null if the nodes do not fit. */
 export function arrangeTiers(tiers, width, height, prefer) {
   const plans = [true, false].map((rows) => planOf(tiers.filter(({ places }) => places.length), width, height, rows)).filter(Boolean);
@@ -60,15 +62,16 @@ function cardSize({ along, across, slot, minor }, wanted, fitting, rows) {
 }
 
 /** The link between the places `a` < `b`, as in layouts/ways.js: straight between the facing sides of neighbouring tiers, and an arc
- *  between peers. `area`: [width, height]. */
+ *  between the nodes of one tier. `area`: [width, height]. */
 export function tierWay({ boxes, rows, arcs }, a, b, area) {
   const [from, to] = [boxes[a], boxes[b]];
-  const last = Math.max(...boxes.map(({ tier }) => tier));
-  const peers = from.tier === last && to.tier === last && arcs > 8;
+  const next = boxes.find(({ tier }) => tier === from.tier + 1);
+  const room = next ? (rows ? next.y - from.y - from.height : next.x - from.x - from.width) * ARC_SHARE : arcs - 4;
+  const peers = from.tier === to.tier && room > 4;
   if (!peers && Math.abs(from.tier - to.tier) !== 1) return way(boxes, a, b, area);
   const reach = area[rows ? 0 : 1];
   const [start, end] = [port(from, to, rows, reach), port(to, from, rows, reach)];
-  const depth = peers ? (arcs - 4) * (0.35 + 0.65 * Math.min(1, Math.abs(end[1] - start[1]) / (0.7 * reach))) : 0;
+  const depth = peers ? room * (0.35 + 0.65 * Math.min(1, Math.abs(end[1] - start[1]) / (0.7 * reach))) : 0;
   const points = new Float32Array(2 * (STEPS + 1));
   for (let nth = 0; nth <= STEPS; nth += 1) {
     const share = nth / STEPS;
