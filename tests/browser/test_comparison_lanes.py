@@ -54,6 +54,22 @@ def test_lanes_are_added_up_to_four_and_removed_and_back_returns(page):
     expect_lanes(page, "Round robin", "Random", "Peak EWMA", "Least connections")
 
 
+def test_undo_reverts_a_lane_change_and_then_the_action_before_it(page):
+    open_comparison(page, RANDOM)
+    undo = page.get_by_role("button", name="Undo the lane change")
+    choose(page, "Random", "Peak EWMA")
+    expect_lanes(page, "Round robin", "Peak EWMA")
+    choose(page, "Add a strategy", "Least connections")
+    expect_lanes(page, "Round robin", "Peak EWMA", "Least connections")
+    page.keyboard.press("u")
+    expect_lanes(page, "Round robin", "Peak EWMA")
+    undo.click()
+    expect_lanes(page, "Round robin", "Random")
+    expect(undo).to_have_count(0)
+    page.get_by_role("button", name="Go to the parent run").click()
+    expect(page.locator(".branch-chip")).to_have_count(0)
+
+
 def test_a_strategy_is_switched_by_keyboard_and_the_menu_loads_on_demand(page):
     requested = []
     page.on("request", lambda request: requested.append(request.url))

@@ -10,8 +10,9 @@ import { isGoing } from "./run_progress.js";
 import { enginesOf } from "../results/engine_versions.js";
 import { apiOf, pageOf } from "../sharing/link.js";
 
-const PATIENCE_MS = 20000;
+const TIMEOUT_MS = 20000;
 const SETS_AT_MOST = 6;
+const LANES_BEFORE = "distviz-lanes-before-";
 
 export class Acting {
   constructor(desk, feeder) {
@@ -33,7 +34,7 @@ export class Acting {
     // Not after the moment shown, and a time that the address can say: else the picture, or the link, stands just before it.
     const at_ns = Math.min(Math.floor(desk.cursor.peek() / 1e3) * 1e3, desk.duration_ns - 1);
     desk.acting.value = { tag, at_ns, action: { kind, target, params } };
-    setTimeout(() => this.#late(tag), PATIENCE_MS);
+    setTimeout(() => this.#late(tag), TIMEOUT_MS);
     const runs = desk.lanes.peek().map(({ run }) => run.id);
     const sent = this.feeder.send({ do: "act", runs, at_ns, action: { kind, target, params }, tag });
     if (!sent) this.#actOverRest(tag, at_ns, { kind, target, params });
@@ -121,11 +122,13 @@ export class Acting {
     return t("{what}, at {time}", { what: deedWords(system, row), time: moment(at_ns, duration_ns) });
   }
 
-  /** Go to the parent of what is on the stage, at the same cursor. */
+  /** Undo: go to the parent of what is on the stage, or to the lanes before they were changed, at the same cursor. */
   async toParent() {
     const [{ run }] = this.desk.lanes.peek();
     const comparison = this.desk.comparison.peek();
-    if (!run.parent) return;
+    const before = lanesBefore(this.desk);
+    if (before) return location.assign(`${pageOf(null, before)}${this.desk.address().search}`);
+    if (!run.parent) return this.desk.toast(t("This run is not a branch."));
     this.desk.touched();
     const known = [...this.sets.values()].find(({ lanes }) => lanes[0].run.id === run.parent);
     if (known) return this.#return(known);
@@ -203,6 +206,24 @@ export class Acting {
 export function onlooker(desk) {
   const nothing = () => {};
   return { act: nothing, toParent: nothing, cancel: nothing, branched: nothing, news: nothing, stored: nothing, refused: ({ error }) => desk.toast(error, { bad: true }) };
+}
+
+/** Notes for this tab that the comparison `id` was made by changing the lanes of the one on the stage. */
+export function noteLaneChange({ comparison }, id) {
+  try {
+    sessionStorage.setItem(LANES_BEFORE + id, comparison.peek().id);
+  } catch {
+    // Without storage, only the browser's Back button undoes the change.
+  }
+}
+
+/** The id of the comparison whose lanes were changed to make the one on the stage, or null. */
+export function lanesBefore({ comparison, readOnly }) {
+  try {
+    return comparison.peek() && !readOnly ? sessionStorage.getItem(LANES_BEFORE + comparison.peek().id) : null;
+  } catch {
+    return null;
+  }
 }
 
 function pathOf(lanes, comparison) {

@@ -4,6 +4,7 @@ import { html } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
 import { t } from "../lib/text.js";
 import { actionAt } from "./actions.js";
+import { lanesBefore } from "./branching.js";
 import { enginesOf } from "../results/engine_versions.js";
 
 /** A workbench gives its own `title`, controls beside it as `children`, and a `note` after the seed. */
@@ -13,6 +14,8 @@ export function Trail({ desk, acting, title, note, children }) {
   return html`<div class="trail">
     <h1>${title || comparison?.title || run.title}</h1>${children}
     ${Number.isInteger(run.branch_at_ns) && html`<${Branch} desk=${desk} acting=${acting} run=${run} />`}
+    ${lanesBefore(desk) && html`<span class="branch-chip lanes-changed"><button type="button" class="button quiet small" onClick=${() => acting.toParent()}>
+      ${icon("undo")} <span class="branch-back">${t("Undo the lane change")}</span></button></span>`}
     <${Engine} desk=${desk} run=${run} />
     <span class="quiet-text small trail-seed">${t("seed {seed}", { seed: run.seed })}${note && ` · ${note}`}</span>
   </div>`;

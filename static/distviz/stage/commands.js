@@ -1,6 +1,7 @@
 // Everything that can be asked of the stage, once: for the keyboard, the palette and the help.
 
 import { t } from "../lib/text.js";
+import { lanesBefore } from "./branching.js";
 import { open } from "../lib/visit.js";
 import { copyLink, share } from "../sharing/link.js";
 import { challengeCommands } from "../challenge/commands.js";
@@ -36,7 +37,7 @@ export function commands(desk, acting) {
     ["next", ["N"], t("Next node"), () => move(1)],
     ["previous", ["Shift+N"], t("Previous node"), () => move(-1)],
     ["act", ["B"], t("Branch: apply an action at this point in the run"), () => openMenu(desk)],
-    ["parent", ["U"], t("Undo: back to the parent run"), () => acting.toParent(), desk.lanes.peek()[0].run.parent ? "" : t("This run is not a branch.")],
+    ["parent", ["U"], t("Undo: back to the parent run"), () => acting.toParent(), desk.lanes.peek()[0].run.parent || lanesBefore(desk) ? "" : t("This run is not a branch.")],
     ["partition", ["P"], t("Network partition: split off the selected nodes, or draw a dividing line"), () => partition(desk, acting, chosenNodes(desk)), uncut],
     ["heal", ["H"], t("Heal the network"), () => pressed(desk, acting, "H", null), uncut],
     ["save-svg", [], t("Save this moment as an image (SVG)"), () => open("pictures", { desk, wanted: "moment" }), unseen],

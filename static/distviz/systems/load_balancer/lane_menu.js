@@ -3,6 +3,7 @@
 import { ask } from "../../lib/rest.js";
 import { choiceTitle, families, same, union, unwrap } from "../../lib/schema.js";
 import { t } from "../../lib/text.js";
+import { noteLaneChange } from "../../stage/branching.js";
 import { strategyHint } from "./marks/strategy.js";
 
 const COMMON = ["round_robin", "random", "power_of_two", "least_connections", "peak_ewma"];
@@ -58,6 +59,7 @@ async function start(desk, lanes) {
   starting = true;
   try {
     const created = await ask("POST", `/api/comparisons/${desk.comparison.peek().id}/lanes/`, { lanes });
+    noteLaneChange(desk, created.id);
     const here = desk.address();
     if (desk.story.concept?.key) here.searchParams.set("concept", desk.story.concept.key);
     history.replaceState({}, "", here); // the address bar lags behind the cursor, and Back must return to this moment
