@@ -115,6 +115,23 @@ def test_an_answer_counts_only_once_it_is_saved_and_can_be_sent_again(page):
     page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble]
 
 
+def test_progress_kept_by_the_browser_moves_to_the_server(page):
+    question, scenario = library.page(CONCEPT).question, library.page(CONCEPT).scenarios[0]
+    kept = {"answers": {"removed-concept": "a", CONCEPT: question.answer}, "scenarios": [scenario]}
+    page.goto("/learn/")
+    page.evaluate("(kept) => localStorage.setItem('distviz.course', JSON.stringify(kept))", kept)
+    page.route("**/api/course/scenarios/", lambda route: route.fulfill(status=503), times=1)
+    with page.expect_response("**/api/course/scenarios/"):
+        page.reload()
+    expect(page.locator("[data-done]")).to_have_text(re.compile("^1 of "))
+    assert page.request.get("/api/course/progress/").json()["scenarios"] == []
+    page.reload()
+    page.wait_for_function("() => localStorage.getItem('distviz.course') === '{}'")
+    moved = page.request.get("/api/course/progress/").json()
+    assert (moved["answers"], moved["scenarios"]) == ({CONCEPT: question.answer}, [scenario])
+    page.troubles[:] = [trouble for trouble in page.troubles if "503" not in trouble and "400" not in trouble]
+
+
 def test_the_back_button_shows_the_current_progress(page):
     page.emulate_media(reduced_motion="reduce")
     page.goto("/learn/glossary/")  # pages are cached by cookie, and the first visit sets it

@@ -9,7 +9,19 @@ let inBrowser = false;
 /** The progress, as {answers: {concept: choice}, scenarios, challenges}. `onServer`: what the server has, or null to use the browser's. */
 export function openProgress(onServer) {
   inBrowser = !onServer;
-  return onServer ?? stored();
+  const own = stored();
+  if (inBrowser) return own;
+  moveToServer(own);
+  return { ...onServer, answers: { ...own.answers, ...onServer.answers }, scenarios: [...new Set([...onServer.scenarios, ...own.scenarios])] };
+}
+
+/** Sends what a visitor did before signing in. The browser keeps its copy until the server has accepted or rejected every item. */
+async function moveToServer({ answers, scenarios }) {
+  const items = [...Object.entries(answers).map(([concept, choice]) => ["answers", { concept, choice }]), ...scenarios.map((scenario) => ["scenarios", { scenario }])];
+  for (const [path, body] of items) {
+    if (!(await ask("POST", `/api/course/${path}/`, body).catch((error) => error.status === 400 || refused(error)))) return;
+  }
+  if (items.length) store({});
 }
 
 /** Resolves to the progress as it is now, or to false if the server does not respond. */
@@ -33,7 +45,8 @@ export function finishScenario(key) {
 
 /** Deletes the answers and finished stories. Resolves to whether that worked. */
 export function resetProgress() {
-  return inBrowser ? store({}) : send("DELETE", "/api/course/progress/");
+  const cleared = store({});
+  return inBrowser ? cleared : send("DELETE", "/api/course/progress/");
 }
 
 function send(...request) {
