@@ -163,6 +163,9 @@ def test_legend_names_the_marks_that_are_on_the_timeline(page, site, size):
     page.set_viewport_size({"width": size[0], "height": size[1]})
     FakeCluster("black-hole").open(page, site, t_ns=S)
     entries = page.locator(".timeline-legend span")
+    if size != (1440, 900):
+        expect(entries.first).to_be_hidden()
+        page.get_by_role("button", name="More controls").click()
     expect(entries).to_have_text(["action", "crashed", "failures"])
     expect(entries.last).to_be_in_viewport(ratio=0.95)
     for _ in range(3):
