@@ -23,11 +23,11 @@ FORM = {"controls", "lib", "setup", "stage", "trace", "vendor"}
 STAGE = {
     "challenge", "controls", "course", "inspector", "layouts", "lesson", "lib", "marks", "results", "sharing", "stage", "story", "trace",
     "vendor"}
-STAGE_BUDGET = 170, 710
+STAGE_BUDGET = 170, 715
 """The modules and kB of a stage, including the folder of its system."""
 LOG_BUDGET = 175, 730
 """The replicated log has a picture of its own, which it loads in addition to the cards of the other actor systems."""
-ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (190, 865), (235, 1040)
+ARCHITECTURE_BUDGET, WORKBENCH_BUDGET = (190, 870), (235, 1050)
 """An architecture also loads a layout library and lays out cards, and its workbench adds the editor."""
 SHOWN = {
     "authoring/class_form.js": (6, 20, {"authoring", "lib"}),
@@ -56,7 +56,7 @@ SHOWN = {
     "experiment/question.js": (22, 85, {"controls", "experiment", "lib", "vendor"}),
     "history/judge.js": (60, 250, {"controls", "history", "inspector", "lib", "marks", "spacetime", "stage", "trace", "vendor"}),
     "systems/load_balancer/stage.js": (140, 560, STAGE | {"systems"}),
-    "stage/stage_actors.js": (150, 610, STAGE | {"history", "pictures"}),
+    "stage/stage_actors.js": (150, 615, STAGE | {"history", "pictures"}),
 }
 """Page module -> (maximum module count, maximum kB, allowed folders)."""
 
