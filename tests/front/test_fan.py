@@ -106,6 +106,13 @@ def test_heap_has_a_dot_per_queued_request_and_the_wait_matches_theory(probe):
     assert float(re.search(r"waits about (\d+) s", words)[1]) == pytest.approx(queued * 0.25, rel=0.2)  # 50 ms at a fifth of the speed
 
 
+def test_a_phone_shows_the_rate_of_each_of_a_few_servers(probe):
+    call, _ = probe(document(10, 40, 50, [{"count": 4}]))
+    texts = call("draw", 9 * S, 326, 290)["texts"]
+    rates = [texts[texts.index(f"server-{index}") + 1] for index in range(4)]
+    assert [int(rate.removesuffix("/s")) for rate in rates] == pytest.approx([10] * 4, abs=3)
+
+
 def test_queues_of_all_lanes_share_one_scale(probe):
     def requests_per_dot(call):
         return int(re.search(r"1 dot = (\d+)", " ".join(call("draw", 9 * S, 530, 400)["texts"]))[1])

@@ -75,10 +75,13 @@ function drawLabel(context, box, inset, { server, rate }, colour, theme) {
   const style = { size, weight: colour ? 650 : 450, colour: colour ?? theme.ink };
   const y = box.y + box.height / 2 + 0.5;
   const room = box.width - inset - 2;
-  const used = write(context, fitting(context, [server.id, shortId(server.id)], room, style, theme), box.x + inset, y, style, theme);
-  if (rate === null || rate === undefined) return;
-  const quiet = { ...style, size: size - 0.5, colour: colour ?? theme.ink3, align: "right" };
-  write(context, fitting(context, [perSecond(rate)], room - used - 7, quiet, theme), box.x + box.width - 5, y, quiet, theme);
+  const hasRate = rate !== null && rate !== undefined;
+  const rateBelow = hasRate && box.width < 100 && box.height >= 26;
+  const used = write(context, fitting(context, [server.id, shortId(server.id)], room, style, theme), box.x + inset, rateBelow ? y - 6 : y, style, theme);
+  if (!hasRate) return;
+  const quiet = { ...style, size: size - 0.5, colour: colour ?? theme.ink3, align: rateBelow ? "left" : "right" };
+  const text = fitting(context, [perSecond(rate)], rateBelow ? room : room - used - 7, quiet, theme);
+  write(context, text, rateBelow ? box.x + inset : box.x + box.width - 5, rateBelow ? y + 6 : y, quiet, theme);
 }
 
 /** The outline of a node that is selected or hovered. */
