@@ -31,7 +31,9 @@ def test_a_rack_is_lost_by_hand_and_its_blocks_come_back(page):
     if page.get_by_role("button", name="Pause", exact=True).is_visible():
         page.get_by_role("button", name="Pause", exact=True).click()
     seek(page, 30)
-    under = page.locator(".lane-headline > div").filter(has_text="under-replicated").locator("dd")
+    counters = page.locator(".lane-headline > div")
+    under = counters.filter(has_text=re.compile("^under-replicated")).locator("dd")
+    actual = counters.filter(has_text="actually under-replicated").locator("dd")
     expect(under).to_have_text("0")
 
     rack = title_of_rack(page, "data_node-4")
@@ -43,6 +45,7 @@ def test_a_rack_is_lost_by_hand_and_its_blocks_come_back(page):
     page.get_by_role("button", name="Pause", exact=True).click()  # it plays on, so that what follows is seen
     wait_until_done(page, f"/api/runs/{run_id(page)}/")
     expect(under).to_have_text("0")  # nobody has noticed
+    expect(actual).to_have_text(re.compile(r"^[1-9]\d*$"))
 
     seek(page, 655)
     page.get_by_role("combobox", name="Speed").select_option("2")
