@@ -16,9 +16,16 @@ from tests.browser.test_accessibility import barriers
 pytestmark = pytest.mark.proof
 
 CONCEPT = "leader-election"
-PAINTED = """() => [...document.querySelectorAll('.live-lanes .lane')].every((lane) => [...lane.querySelectorAll('canvas')].some(
-  (canvas) => canvas.width && new Set(new Uint32Array(canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.buffer))
-    .size > 20))"""
+PAINTED = """() => {
+  const colours = (canvas) => {  // of a copy: Chromium warns when a canvas is read twice
+    const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d', { willReadFrequently: true });
+    copy.drawImage(canvas, 0, 0);
+    return new Set(new Uint32Array(copy.getImageData(0, 0, canvas.width, canvas.height).data.buffer)).size;
+  };
+  const painted = (lane) => [...lane.querySelectorAll('canvas')].some((canvas) => canvas.width && canvas.height && colours(canvas) > 20);
+  const lanes = [...document.querySelectorAll('.live-lanes .lane')];
+  return lanes.length > 0 && lanes.every(painted);
+}"""
 
 
 def first_of_each_system():
