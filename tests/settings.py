@@ -11,3 +11,7 @@ os.environ["REDIS_URL"] = "redis://127.0.0.1:1/0"  # nobody listens there
 from distviz.settings import *  # noqa: E402, F403
 
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
+
+# The test database is in memory, where a reader's table lock makes a write from another thread fail at once. Without these locks,
+# readers and the writer do not block each other, as in the product's WAL mode.
+DATABASES["default"]["OPTIONS"]["init_command"] += " PRAGMA read_uncommitted=ON;"  # noqa: F405
