@@ -40,6 +40,7 @@ INSTALLED_APPS = [
     "django_filters",
     "knox",
     "drf_spectacular",
+    "simulator.terminal",  # before simulator.runs, whose commands it extends
     "simulator.runs",
     "simulator.web",
     "simulator.web.accounts",

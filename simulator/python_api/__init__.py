@@ -1,0 +1,27 @@
+"""The Python API, which `import distviz` exposes. It needs no server, database or broker, and does not set up Django.
+
+Each name is imported on first use, so that importing this package costs nothing.
+"""
+
+from importlib import import_module
+
+_MODULES = {
+    "errors": ("DistvizError",),
+    "tables": ("Table",),
+    "scenarios": ("Scenario", "load_scenario", "list_scenarios"),
+    "runs": ("Run", "Violation", "simulate"),
+    "comparisons": ("Comparison", "compare"),
+    "experiments": ("Experiment", "experiment"),
+    "hunts": ("Hunt", "hunt"),
+    "checks": ("Check", "check"),
+    "readers": ("Log", "ProxyConfig", "read_log", "read_proxy_config", "read_traces", "read_compose"),
+}
+_HOMES = {name: module for module, names in _MODULES.items() for name in names}
+
+__all__ = sorted(_HOMES)  # noqa: PLE0605
+
+
+def __getattr__(name: str) -> object:
+    if name not in _HOMES:
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return getattr(import_module(f"{__name__}.{_HOMES[name]}"), name)
