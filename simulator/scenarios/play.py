@@ -35,6 +35,7 @@ class Playing:
         self._simulation = simulation
         self._done = 0
         self.refused: list[Action] = []
+        self.skipped: list[tuple[Action, str]] = []  # what `segments` recorded as refused, with the reason
 
     @property
     def actions(self) -> list[Action]:
@@ -202,6 +203,7 @@ class _Counting:
                 raise
             self._simulation.trace.row("actions", action.document() | {
                 "refused": True, "said": str(refused), "values": refused.values})
+            self._playing.skipped.append((action, str(refused)))
         self._playing.count()
 
 
@@ -226,12 +228,16 @@ def prepare(document: ScenarioDocument, seed: int | None = None, journal: Iterab
 def simulate(document: ScenarioDocument, seed: int | None = None, journal: Iterable[Action] = (),
              inputs: Mapping | None = None) -> dict:
     """Run `document` to its end and return its summary, which holds the digest. Needs no service."""
-    playing = prepare(document, seed, journal, inputs)
+    return finish(prepare(document, seed, journal, inputs))
+
+
+def finish(playing: Playing, lived: Callable[[], None] | None = None) -> dict:
+    """Run `playing` to its end and return its summary. lived() is called after each sample."""
     often = gc.get_threshold()
     gc.freeze()  # the search for garbage would look through all that is loaded, again and again
     gc.set_threshold(GARBAGE_AFTER, *often[1:])  # and a run makes next to none that needs a search
     try:
-        for _segment in playing.segments(first=len(playing.plan.windows())):
+        for _segment in playing.segments(first=len(playing.plan.windows()), lived=lived):
             pass
         return playing.summary()
     finally:

@@ -55,7 +55,7 @@ class Command(BaseCommand):
             check_model(model, document.facts)
             tally = self._search(document, range(first_seed, first_seed + seeds), model)
             found = tally | {"model": model, "rate": tally["violations"] / seeds, "interval": hunting.interval(tally["violations"], seeds),
-                             "shrunk": _shrunk(document, tally)}
+                             "shrunk": self._shrink(document, tally)}
         except Mistake as mistake:
             raise CommandError(str(mistake.sentence)) from None
         except NodeError as error:
@@ -66,7 +66,13 @@ class Command(BaseCommand):
             if said := folder.custom_error_message(error) or place_of(error):  # in code of a system's own: first where, then the trace
                 self.stderr.write(said)
             raise
-        self.stdout.write(_json(found) if json else "\n".join(_lines(found, document)))
+        self.stdout.write(self._output(found, document, json))
+
+    def _output(self, found: dict, document: "ScenarioDocument", as_json: bool) -> str:
+        return _json(found) if as_json else "\n".join(_lines(found, document))
+
+    def _shrink(self, document: "ScenarioDocument", tally: dict) -> dict | None:
+        return _shrunk(document, tally)
 
     def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> dict:
         from simulator.scenarios.hunts import search as hunting

@@ -14,6 +14,8 @@ from simulator.scenarios.slo_text import EXAMPLE
 if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
     from simulator.scenarios.document import ScenarioDocument
     from simulator.importers.logs import Recording
+    from simulator.runs.management.simulation_advice import Advice
+    from simulator.runs.management.simulation_inputs import Inputs
 
 VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link", "guess_note")
 """What the judges say of a load comes first, a sentence each."""
@@ -88,14 +90,21 @@ class Command(BaseCommand):
     def _output(self, as_json: bool, **given) -> str:
         from simulator.runs.management.simulation_advice import advice_for
         from simulator.runs.management.simulation_inputs import Options, read_inputs
-        from simulator.scenarios import play
 
         inputs = read_inputs(Options(**given))
-        summary = play.simulate(inputs.document, inputs.seed, inputs.journal, inputs.recordings)
+        summary = self._simulate(inputs)
         summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
         advice = advice_for(inputs)
         if as_json:
             return _json(summary | advice.document(always_warnings=bool(inputs.log or inputs.setup)))
+        return self._text(inputs, summary, advice)
+
+    def _simulate(self, inputs: "Inputs") -> dict:
+        from simulator.scenarios import play
+
+        return play.simulate(inputs.document, inputs.seed, inputs.journal, inputs.recordings)
+
+    def _text(self, inputs: "Inputs", summary: dict, advice: "Advice") -> str:
         lines = [*_verdicts(summary), *advice.beside_verdicts(), *_classes(summary), *_found(summary), *_lines(summary)]
         return "\n\n".join(["\n".join(lines), *advice.sections])
 
