@@ -1,0 +1,48 @@
+"""The API's exceptions, and the conversion of internal validation errors into them."""
+
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from simulator.scenarios.mistake import Mistake
+
+_ARGUMENTS = {"--set": "options", "--servers": "servers", "--preset": "preset", "--objective": "objective"}
+_LEADING_FLAG = re.compile(rf"^({'|'.join(_ARGUMENTS)})\b")
+_HINTS = {
+    "upstream": "Pass upstream=NAME.",
+    "mapping.time_unit": """Pass mapping={"time_unit": "dmy"} if the day comes first, or "mdy" if the month does.""",
+    "mapping.duration_factor": """Pass mapping={"duration_factor": 0.001} for milliseconds, or 1 for seconds.""",
+    "mapping.pattern": """If it is a log, pass its line format: mapping={"pattern": "..."}.""",
+}
+
+
+class DistvizError(ValueError):
+    """An invalid argument, scenario or file. `field` is the dotted path of the invalid part, or "" if there is none."""
+
+    def __init__(self, message: str, field: str = "") -> None:
+        super().__init__(message)
+        self.field = field
+
+
+class InvariantViolation(AssertionError):
+    """Raised by `assert_ok`. Its message is the full report."""
+
+
+@contextmanager
+def user_errors() -> Iterator[None]:
+    """Convert validation errors to DistvizError. OSError and exceptions from a custom system's code pass through."""
+    try:
+        yield
+    except Mistake as error:
+        raise DistvizError(f"{_for_python(error.sentence)} {_HINTS.get(error.field, '')}".strip(), error.field) from None
+    except Exception as error:
+        from django.core.management.base import CommandError  # imported late, because it is slow
+
+        if isinstance(error, CommandError):
+            raise DistvizError(_for_python(str(error))) from None
+        raise
+
+
+def _for_python(message: str) -> str:
+    """The command line shares these checks, and its messages begin with the option's name."""
+    return _LEADING_FLAG.sub(lambda found: _ARGUMENTS[found[1]], message)

@@ -1,0 +1,169 @@
+"""Runs independent tasks on all local cores.
+
+The calling process is one of the workers, and the others start only if the work lasts, so a short job pays nothing. They are fresh
+interpreters: nothing is forked, and a script needs no `if __name__ == "__main__"`.
+"""
+
+import os
+import signal
+import threading
+import time
+import warnings
+from collections.abc import Callable, Iterable, Iterator
+from concurrent.futures import Future
+from pathlib import Path
+from typing import TYPE_CHECKING, Generic, TypeVar, TypeVarTuple
+
+from simulator.python_api.errors import DistvizError
+
+if TYPE_CHECKING:
+    from loky import ProcessPoolExecutor
+
+Result = TypeVar("Result")
+Arguments = TypeVarTuple("Arguments")
+Progress = Callable[[int, int], None]
+"""Called with the work that is done and the total."""
+
+START_AFTER_S = 0.25
+"""Starting a worker costs about this much, so shorter work stays in the calling process."""
+TASKS_PER_WORKER = 2
+"""One runs and one is queued, so that a worker does not wait for the busy caller."""
+MAX_JOBS = 256
+PARENT_CHECK_S = 0.5
+ONE_THREAD = dict.fromkeys(("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS"), "1")
+
+
+class Pool:
+    """A context manager for `jobs` processes, the caller included. None means one per core that this process may use."""
+
+    def __init__(self, jobs: int | None = None) -> None:
+        if jobs is not None and (isinstance(jobs, bool) or not isinstance(jobs, int) or not 1 <= jobs <= MAX_JOBS):
+            raise DistvizError(f"jobs must be an integer from 1 to {MAX_JOBS}.", "jobs")
+        if jobs is None:
+            from loky import cpu_count
+
+            jobs = min(cpu_count(), MAX_JOBS)
+        self.jobs = jobs
+        self._start_at = time.monotonic() + START_AFTER_S
+        self._executor: ProcessPoolExecutor | None = None
+        self._lock = threading.Lock()
+        self._closed = False
+
+    def __enter__(self) -> "Pool":
+        return self
+
+    def __exit__(self, *_exception: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """End the worker processes at once. Any further task runs in the caller."""
+        with self._lock:
+            executor, self._executor, self._closed = self._executor, None, True
+        if executor is not None:
+            executor.shutdown(kill_workers=True)
+
+    def map(self, function: Callable[[*Arguments], Result], arguments: Iterable[tuple[*Arguments]]) -> Iterator[Result]:
+        """Yield `function(*each)` for each tuple, in order. `function` must be deterministic and defined at module level.
+
+        A task that fails in a worker is repeated in the caller, so an exception has its complete traceback.
+        """
+        tasks = _Tasks[tuple[*Arguments], Result](arguments)
+        tasks.take()  # the first one is the caller's
+        for _ in range((self.jobs - 1) * TASKS_PER_WORKER):
+            threading.Thread(target=self._feed, args=(function, tasks), name="distviz-pool", daemon=True).start()
+        try:
+            if tasks.taken:
+                yield function(*tasks.taken.pop(0)[0])
+            while task := tasks.oldest(lambda each: function(*each)):
+                each, future, remote = task
+                yield self._repeat(function, each, future) if remote and future.exception() else future.result()
+        finally:
+            tasks.over.set()
+
+    def _repeat(self, function: Callable[[*Arguments], Result], each: tuple[*Arguments], failed: Future[Result]) -> Result:
+        result = function(*each)
+        if not self._closed:
+            self.close()
+            warnings.warn(f"A worker process failed, so the work continues on one core: {failed.exception()!r}", RuntimeWarning, 2)
+        return result
+
+    def _feed(self, function: Callable[[*Arguments], Result], tasks: "_Tasks[tuple[*Arguments], Result]") -> None:
+        signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])  # workers inherit the mask: Ctrl-C is for the caller to handle
+        tasks.over.wait(max(0, self._start_at - time.monotonic()))
+        while not (tasks.over.is_set() or self._closed) and (task := tasks.take(remote=True)):
+            each, future, _remote = task
+            try:
+                future.set_result(self._submit(function, each).result())
+            except BaseException as error:
+                future.set_exception(error)
+                return
+
+    def _submit(self, function: Callable[[*Arguments], Result], each: tuple[*Arguments]) -> Future[Result]:
+        with self._lock:
+            if self._closed:
+                raise RuntimeError("the pool is closed")
+            self._executor = self._executor or _start(self.jobs - 1)
+            return self._executor.submit(function, *each)
+
+
+Task = TypeVar("Task")
+
+
+class _Tasks(Generic[Task, Result]):
+    """The tasks of one `map`, shared by the caller and the threads that feed the workers."""
+
+    def __init__(self, arguments: Iterable[Task]) -> None:
+        self._waiting = iter(arguments)
+        self._lock = threading.Lock()
+        self.taken: list[tuple[Task, Future[Result], bool]] = []
+        self.over = threading.Event()
+
+    def take(self, remote: bool = False) -> tuple[Task, Future[Result], bool] | None:
+        with self._lock:
+            for each in self._waiting:
+                self.taken.append(task := (each, Future[Result](), remote))
+                return task
+        return None
+
+    def oldest(self, run: Callable[[Task], Result]) -> tuple[Task, Future[Result], bool] | None:
+        """The oldest task that was not yet returned. Until it has finished, later ones are run here."""
+        while not (self.taken and self.taken[0][1].done()) and (task := self.take()):
+            try:
+                task[1].set_result(run(task[0]))
+            except Exception as error:  # raised in its turn, so that the first error does not depend on timing
+                task[1].set_exception(error)
+                self.over.set()
+                break
+        return self.taken.pop(0) if self.taken else None
+
+
+def _start(workers: int) -> "ProcessPoolExecutor":
+    from loky import ProcessPoolExecutor
+
+    from simulator.python_api.notebook_systems import export_systems
+    from simulator.runs.custom_systems import folder
+
+    loaded = folder.current()
+    arguments = (os.getpid(), loaded and loaded.path, loaded and loaded.stamp, export_systems())
+    return ProcessPoolExecutor(workers, initializer=_prepare_worker, initargs=arguments, env=ONE_THREAD)
+
+
+def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: bytes) -> None:
+    """Give a worker the caller's custom systems."""
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    threading.Thread(target=_exit_with, args=(parent,), daemon=True).start()
+    from simulator.python_api.notebook_systems import import_systems
+    from simulator.runs.custom_systems import folder
+
+    if path is not None:
+        folder.refresh(path)
+        loaded = folder.current()
+        if loaded is None or loaded.stamp != stamp:
+            raise RuntimeError(f"{path} has changed since it was loaded")
+    import_systems(systems)
+
+
+def _exit_with(parent: int) -> None:
+    while os.getppid() == parent:
+        time.sleep(PARENT_CHECK_S)
+    os._exit(1)
