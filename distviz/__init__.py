@@ -1,8 +1,28 @@
-"""The Django project: settings, the Celery application, the ASGI application and the supervisor.
+"""distviz, a deterministic simulator of distributed systems: `simulate`, `compare`, `experiment`, `hunt` and `check`.
 
-Tasks declared with `shared_task` find the broker through this import.
+Importing this package has no side effects, and each name is loaded on first use. Its modules are the Django project of the server.
 """
 
-from distviz.celery import app as celery_app
+from importlib import import_module as _import_module
 
-__all__ = ("celery_app",)
+_API = "simulator.python_api"
+
+
+def __getattr__(name: str) -> object:
+    if name == "__version__":
+        return _import_module("distviz.version").number()
+    if name == "celery":
+        return _import_module("distviz.celery")
+    if name == "celery_app":
+        return _import_module("distviz.celery").app
+    api = _import_module(_API)
+    if name == "__all__":
+        return list(api.__all__)
+    if name in api.__all__:
+        return getattr(api, name)
+    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+
+
+def __dir__() -> list[str]:
+    # Without celery_app: tools that inspect every listed name would make it Celery's current application.
+    return sorted({*globals(), "__all__", "__version__", *_import_module(_API).__all__})

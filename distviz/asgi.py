@@ -14,7 +14,8 @@ pages = get_asgi_application()  # before anything that needs models
 
 from django.conf import settings  # noqa: E402
 
-from simulator.engine import compiled  # noqa: E402
+import simulator.systems  # noqa: E402, F401
+from simulator.engine import compiled, system  # noqa: E402
 from simulator.web.bodies import BodyLimit  # noqa: E402
 from simulator.web.clients import Clients  # noqa: E402
 from simulator.web.monitoring import Operators  # noqa: E402
@@ -27,6 +28,7 @@ if "daphne.cli" in sys.modules:  # it is Daphne that loads this
 
     backpressure.install()
 
+system.registered()  # import all systems now, so that no request does it in its thread
 compiled.elsewhere[0] = True  # no page waits for a compiler
 
 limited = BodyLimit(UploadBudget(Clients(pages)), settings.DISTVIZ_BODY_BYTES)

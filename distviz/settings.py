@@ -10,6 +10,7 @@ from csp.constants import NONE, SELF
 from django.utils.translation import gettext_lazy as _
 
 from distviz import environment, mail, openid, places
+from distviz.celery import app as _celery_app  # noqa: F401  tasks find the broker through this import
 
 BASE_DIR = Path(__file__).resolve().parent.parent
 VAR = places.data()

@@ -1,18 +1,23 @@
 """The version of distviz, and the command lines that ask for it."""
 
-import tomllib
-from importlib import metadata
 from itertools import takewhile
 
 from distviz import places
 
 
-def version() -> str:
+def number() -> str:
     """The version of the installed package, or the one in a checkout's pyproject.toml."""
+    import tomllib  # these take 30 ms, and every command imports this module
+    from importlib import metadata
+
     if places.INSTALLED:
         return metadata.version("distviz")
-    project = tomllib.loads((places.PACKAGE.parent / "pyproject.toml").read_text(encoding="utf-8"))
-    return f"{project['project']['version']} (checkout)"
+    return str(tomllib.loads((places.PACKAGE.parent / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"])
+
+
+def version() -> str:
+    """The version as the command line prints it."""
+    return number() if places.INSTALLED else f"{number()} (checkout)"
 
 
 def asks_for_version(words: list[str]) -> bool:

@@ -9,7 +9,7 @@ from simulator.engine.failure import located
 from simulator.engine.nemesis import Nemesis
 from simulator.engine.recording import Recording
 from simulator.engine import span
-from simulator.engine.system import registered, system
+from simulator.engine.system import system, system_named
 from simulator.engine.telling import picture, wiring
 from simulator.engine.trace import Trace
 from simulator.engine.totals import MEASURES, summary, totals
@@ -24,7 +24,7 @@ def actors(**facts):
         key = cast.__module__.removeprefix("simulator.systems.").split(".")[0]
 
         def build(config, seed: int, cut, inputs: dict, header: dict, keep: bool = True):
-            return Protocol(registered()[key], config, seed, cut, header, keep)
+            return Protocol(system_named(key), config, seed, cut, header, keep)
 
         build.__module__ = cast.__module__
         own = facts.pop("actions", ())

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, field
+from importlib import import_module
 from typing import Any, NamedTuple
 
 from simulator.engine.action import ActionSpec
@@ -12,6 +13,8 @@ from simulator.engine.hot_reload import target_registry
 from simulator.engine.preset import Preset
 
 _systems: dict[str, "System"] = {}
+_modules: dict[str, str] = {}
+"""The module of each built-in system by its key. It is imported when that system is first asked for."""
 
 
 class LogFields(NamedTuple):
@@ -176,7 +179,11 @@ def system(**facts) -> Callable:
 
 def enlist(one: System) -> None:
     """Offer a System."""
-    known = target_registry(_systems)
+    module = _modules.get(one.key)
+    if module and f"{one.build.__module__}.".startswith(f"{module}."):
+        known = _systems  # also if it is a custom system that imports it
+    elif (known := target_registry(_systems)) is _systems:
+        find_system(one.key)  # a built-in system keeps its name, whether or not it has been imported
     if one.key in known:
         raise AssertionError(f"two systems are called {one.key}")
     known[one.key] = one
@@ -189,5 +196,31 @@ def exchange(gone: Container[str], new: Mapping[str, System]) -> None:
 
 
 def registered() -> dict[str, System]:
-    """Every System whose module has been imported, by key."""
+    """Every System by key. This imports all built-in ones; `find_system` imports only one."""
+    for key in _modules:
+        find_system(key)
     return dict(sorted(_systems.items()))
+
+
+def find_system(key: str) -> System | None:
+    """The System called `key`, or None if there is none. Imports no other system."""
+    if key not in _systems and key in _modules:
+        import_module(_modules[key])
+    return _systems.get(key)
+
+
+def system_named(key: str) -> System:
+    """The same as `registered()[key]`, without importing the other systems."""
+    if (found := find_system(key)) is None:
+        raise KeyError(key)
+    return found
+
+
+def system_keys() -> list[str]:
+    """The keys of all systems, sorted, without importing any."""
+    return sorted({*_systems, *_modules})
+
+
+def register_modules(modules: Mapping[str, str]) -> None:
+    """Declare the modules that define the built-in systems, by key."""
+    _modules.update(modules)

@@ -1,9 +1,8 @@
 """Sentences and texts between the floors below, the database and a person: kept whole, told in the language in force."""
 
-from django.utils.translation import get_language, gettext
-
 from simulator.engine.words import N_
 from simulator.runs import Phrase
+from simulator.runs.optional_django import get_language, gettext
 
 STORED_ONLY = (N_("Time limit reached: {most} s of compute time."), N_("The run needs more memory than the worker has available."),
                N_("Time limit reached: one seed takes more than {most} s to compute. Reduce duration_s."),

@@ -6,7 +6,7 @@ from pydantic import BaseModel, Field, PrivateAttr
 
 from simulator.engine.action import Action
 from simulator.engine.clock import MAX_NS, S, ns_from_s, text_s
-from simulator.engine.system import System, registered
+from simulator.engine.system import System, find_system, registered, system_named
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.scenarios.action_validation import check_action, check_actions, same_cast
@@ -21,7 +21,7 @@ from simulator.scenarios.stories import borrowed
 from simulator.scenarios.trace_calibration import TraceCalibration
 from simulator.scenarios.wants import one_of
 
-import simulator.systems  # noqa: F401  registers every system
+import simulator.systems  # noqa: F401  makes every system available
 
 FORMAT = "distviz-scenario/1"
 MAX_ACTIONS = 1000
@@ -83,7 +83,7 @@ class ScenarioDocument(Part):
     @property
     def facts(self) -> System:
         """The System as it registered itself."""
-        return registered()[self.system]
+        return system_named(self.system)
 
     def deeds(self) -> list[Action]:
         """The scheduled Actions as the engine takes them, in the order given."""
@@ -132,7 +132,7 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
     The story of a built-in Scenario is left out where the set-up is another: it might not be true here. `keep_beats` prevents that.
     """
     document = checked(ScenarioDocument, loaded(raw))
-    if document.system not in registered():
+    if find_system(document.system) is None:
         raise Mistake("system", Phrase(N_("{field} must be {wanted}."), field="system", wanted=one_of(registered())))
     if document.warm_up_ns >= document.duration_ns:
         raise Mistake("warm_up_s", N_("warm_up_s must be shorter than duration_s."))

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TypedDict
 
 from simulator.engine.clock import ns_from_s
-from simulator.engine.system import registered
+from simulator.engine.system import system_named
 from simulator.scenarios.action_validation import check_actions
 from simulator.scenarios.checked import checked, loaded
 from simulator.scenarios.files import BUILTIN, json_files, system_folders
@@ -54,7 +54,7 @@ def _files_by_beats() -> dict[str, Path]:
 @cache
 def _setup_of(file: Path) -> Setup:
     raw = loaded(file.read_bytes())
-    facts = registered()[raw["system"]]
+    facts = system_named(raw["system"])
     options = checked(facts.config, raw.get("config", {}), "config")
     duration_s = raw.get("duration_s", 60)
     actions = check_actions(facts, options, raw.get("actions", ()), ns_from_s(duration_s))

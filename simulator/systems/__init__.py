@@ -1,13 +1,18 @@
-"""One module (or package) per distributed system. Importing this package registers them all, and all strategies."""
+"""One module (or package) per distributed system. Importing this package makes them all available, and loads the plugins.
+
+A built-in system is imported when it is first asked for: see `find_system` and `registered` in engine/system.py.
+"""
 
 from importlib import import_module
 from pkgutil import iter_modules
 
-from simulator.parts.balancing.choice import refresh_strategy_options
+from simulator.engine.system import register_modules
 from simulator.parts.plugins import STRATEGIES, SYSTEMS, plugins
 
-for _module in iter_modules(__path__):
-    import_module(f"{__name__}.{_module.name}")
-plugins(SYSTEMS)
-plugins(STRATEGIES)
-refresh_strategy_options()  # also those that came after the Options that name them
+register_modules({module.name: f"{__name__}.{module.name}" for module in iter_modules(__path__)})
+
+_added = [*plugins(SYSTEMS), *plugins(STRATEGIES)]
+if any(iter_modules([f"{__path__[0]}/load_balancer/strategies"])):  # where earlier releases told users to put a strategy
+    _added.append(import_module(f"{__name__}.load_balancer.strategies"))
+if _added:  # strategies may have come after the Options that name them
+    import_module("simulator.parts.balancing.choice").refresh_strategy_options()

@@ -12,11 +12,15 @@ OptionClass = TypeVar("OptionClass", bound=type[Option])
 _marked: list[type[Option]] = []
 _offered: list[tuple[type, ...]] = []
 """The strategy configs that the union currently contains."""
+_first: list[tuple[type, ...]] = []
+"""The strategy configs in `Balancing`."""
 
 
 def has_strategy(option: OptionClass) -> OptionClass:
     """Mark an Option whose `strategy` field is a Balancing. Also mark each Option that contains it, innermost first."""
     _marked.append(option)
+    if _offered != _first:  # strategies were added before the module of this Option was imported
+        _rebuild(option)
     return option
 
 
@@ -26,9 +30,13 @@ def refresh_strategy_options() -> None:
         return
     _offered[:] = [configs]
     for option in _marked:
-        if "strategy" in option.model_fields:
-            option.model_fields["strategy"].annotation = _union(configs)
-        option.model_rebuild(force=True)
+        _rebuild(option)
+
+
+def _rebuild(option: type[Option]) -> None:
+    if "strategy" in option.model_fields:
+        option.model_fields["strategy"].annotation = _union(_offered[0])
+    option.model_rebuild(force=True)
 
 
 def _strategy_configs() -> tuple[type, ...]:
@@ -47,5 +55,6 @@ if TYPE_CHECKING:
         name: str
 
 else:
-    _offered.append(_strategy_configs())
+    _first.append(_strategy_configs())
+    _offered.extend(_first)
     Balancing = Annotated[_union(_offered[0]), Field(discriminator="name")]

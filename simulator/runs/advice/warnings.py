@@ -2,12 +2,11 @@
 
 from collections.abc import Sequence
 
-from django.utils.translation import gettext
-
 from simulator.engine.words import N_
 from simulator.importers import proxies
 from simulator.importers.proxies.changes import Changes
 from simulator.runs.advice.imported import calibration_warnings
+from simulator.runs.optional_django import gettext
 from simulator.runs.told import said
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.plan import cell_document, load_axis

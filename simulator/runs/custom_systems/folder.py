@@ -6,8 +6,6 @@ from pathlib import Path
 from threading import Lock
 from typing import TYPE_CHECKING
 
-from django.conf import settings
-
 from simulator.engine import ENGINE_VERSION
 from simulator.engine import system as systems
 from simulator.engine.checked_node import NodeError
@@ -16,6 +14,7 @@ from simulator.runs import Phrase
 from simulator.runs.custom_systems import files
 from simulator.runs.custom_systems.found import FolderContents
 from simulator.runs.custom_systems.load_errors import LoadError, distinct_errors, error_message, locate_error
+from simulator.runs.optional_django import setting
 
 if TYPE_CHECKING:
     from simulator.scenarios.document import ScenarioDocument
@@ -47,9 +46,9 @@ _lock = Lock()
 
 def refresh(path: Path | None = None) -> bool:
     """Reload the folder if its files have changed, and return whether they have. `path` overrides the setting."""
-    if path is None and not settings.DISTVIZ_SYSTEMS:
+    if not (chosen := path or setting("DISTVIZ_SYSTEMS")):
         return False
-    folder = (path or Path(settings.DISTVIZ_SYSTEMS)).resolve()
+    folder = Path(chosen).resolve()
     with _lock:
         for attempt in range(MAX_LOADED):  # retry if a file was saved during loading: the code must match its hash
             before = _current[0] if _current else Folder(folder)
@@ -63,7 +62,7 @@ def refresh(path: Path | None = None) -> bool:
 def _loaded(folder: Path, stamp: str, old: FolderContents) -> Folder:
     """Load the folder, and replace the previously registered systems and strategies."""
     from simulator.parts.balancing import hot_reload
-    from simulator.runs.custom_systems.loading import load  # deferred, because it imports every system
+    from simulator.runs.custom_systems.loading import load  # deferred, because it imports pydantic and the strategies
     from simulator.runs.custom_systems.scenarios import scenarios_of
 
     found = load(folder, old)

@@ -14,7 +14,7 @@ from pydantic import BaseModel
 
 from simulator.engine.actor import Node
 from simulator.engine.hot_reload import staging
-from simulator.engine.system import System, registered
+from simulator.engine.system import System, system_keys
 from simulator.engine.words import N_
 from simulator.parts.balancing import hot_reload
 from simulator.parts.balancing.strategies import Strategy
@@ -37,13 +37,14 @@ MESSAGES = {
 
 def load(folder: Path, old: FolderContents) -> FolderContents:
     """Reimport every module of `folder`, replacing those in `old`."""
+    import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in system or a plugin
     found = FolderContents()
     _unload(folder)
     _add_to_path(folder, found.sources)
     with staging() as systems, hot_reload.collect_registrations(old.strategies) as strategies:
         for name, file in files.modules(folder).items():
             problem = _misnamed(folder, name, file) or _import(folder, name, found.sources)
-            if problem is None and name in systems and name in registered().keys() - old.systems.keys():
+            if problem is None and name in systems and name in system_keys() and name not in old.systems:
                 problem = error_at(folder, file, 1, Phrase(MESSAGES["known"], name=name), [])
             if problem is not None:
                 found.errors[name] = problem

@@ -10,7 +10,7 @@ from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files
 from simulator.runs.custom_systems.load_errors import LoadError, error_at, line_of
 from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
-from simulator.scenarios.library import builtin
+from simulator.scenarios.library import builtin_files
 
 DURATION_S = 10
 MAX_KEY_LENGTH = 80
@@ -22,7 +22,7 @@ def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str,
     errors: dict[str, LoadError] = {}
     for file in files.scenarios(folder):
         try:
-            if file.stem in builtin():
+            if file.stem in builtin_files():
                 raise Mistake("", Phrase(N_("{name} conflicts with a built-in name in distviz. Rename the file."), name=file.stem))
             found[file.stem] = parse(file.read_bytes())
         except Mistake as problem:
@@ -44,7 +44,7 @@ def _first(name: str, system: System) -> dict[str, object]:
 
 
 def _free(key: str, found: Mapping[str, ScenarioDocument]) -> str:
-    return f"{key}-first" if key in found or key in builtin() else key
+    return f"{key}-first" if key in found or key in builtin_files() else key
 
 
 def _line(file: Path, problem: Mistake) -> int:

@@ -1,6 +1,7 @@
 """Judges Histories: of a file that somebody brings, or of what the clients of a Run saw."""
 
 from collections.abc import Sequence
+from typing import TYPE_CHECKING
 from uuid import UUID
 
 from simulator.engine.system import registered
@@ -19,10 +20,10 @@ from simulator.runs.histories.files import Text, texts
 from simulator.runs.histories.isolation import LEVELS, levels
 from simulator.runs.histories.overall import overall
 from simulator.runs.histories.sentences import sentence
-from simulator.runs.jobs import web_jobs
-from simulator.runs.models import Run, State
-from simulator.runs.runs.presentation import operations
 from simulator.runs.deduplication.single_flight import SingleFlight
+
+if TYPE_CHECKING:  # jobs and models are imported where they are used, so that a file can be checked without setting up Django
+    from simulator.runs.models import Run
 
 HISTORIES_AT_MOST = 100
 OPERATIONS_AT_MOST = 20_000
@@ -35,11 +36,15 @@ _kept = SingleFlight(KEPT)
 
 def judge_text(text: str, models: Sequence[str] = (), said: Hints = NO_HINTS) -> list[dict]:
     """Each history of a text as JSON: `operations`, `faults`, and what `judgement` says. Mistake where it is none, or too much."""
+    from simulator.runs.jobs import web_jobs
+
     return web_jobs.call(_judge_text, text, models, said)
 
 
 def judge_file(content: bytes, models: Sequence[str] = (), said: Hints = NO_HINTS) -> list[dict]:
     """The same of a file as somebody brings it, packed or not."""
+    from simulator.runs.jobs import web_jobs
+
     return web_jobs.call(_judge_file, content, models, said)
 
 
@@ -112,8 +117,11 @@ def _row(verdict: Verdict, titles: dict[str, str]) -> dict:
     return {"model": row["model"], "title": Phrase(titles[row["model"]]), "verdict": row["verdict"], "sentence": text} | row
 
 
-def verdicts(run: Run) -> dict:
+def verdicts(run: "Run") -> dict:
     """What every model says to what the clients of a Run saw; Mistake where it is not done, or has no clients' history."""
+    from simulator.runs.jobs import web_jobs
+    from simulator.runs.models import State
+
     facts = registered()[run.document["system"]]
     if facts.unjudged:
         raise Mistake("run", facts.unjudged, status=409)
@@ -124,12 +132,16 @@ def verdicts(run: Run) -> dict:
     return web_jobs.shared(_kept, run.pk, _verdicts, run.pk)
 
 
-def prepare(run: Run) -> History:
+def prepare(run: "Run") -> History:
     """What the clients of a Run saw, as its stored Segments tell, whatever engine computed them."""
+    from simulator.runs.runs.presentation import operations
+
     return of_rows(operations(run))
 
 
 def _verdicts(run_id: UUID) -> dict:
+    from simulator.runs.models import Run
+
     return verdicts_on(prepare(Run.objects.get(pk=run_id)))
 
 

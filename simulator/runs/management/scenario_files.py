@@ -30,7 +30,7 @@ def check_name(name: str, own_keys: Iterable[str] = ()) -> None:
 def document_in(name: str) -> dict[str, object]:
     """The run's document in the file `name`, or one around the Scenario in it."""
     from simulator.runs.custom_systems import folder
-    from simulator.runs.runs.exports import FORMAT, check_document
+    from simulator.runs.runs.documents import FORMAT, check_document
     from simulator.scenarios.checked import loaded
     from simulator.scenarios.document import parse
 

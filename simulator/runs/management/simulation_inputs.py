@@ -15,8 +15,7 @@ from simulator.runs.management.proxy_terms import resized, strategy_for, with_di
 from simulator.runs.management.scenario_files import document_in
 from simulator.runs.management.wrong_files import explain_failure, reject_other_kind
 from simulator.runs.overrides import overridden
-from simulator.runs.runs.creation import checked_journal
-from simulator.runs.runs.exports import recordings_in
+from simulator.runs.runs.documents import checked_journal, recordings_in
 from simulator.scenarios.checked import loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.slo_text import parse_slo

@@ -3,11 +3,10 @@
 from functools import lru_cache
 from typing import BinaryIO
 
-import numpy as np
 from django.db import transaction
 from django.utils.translation import gettext
 
-from simulator.engine.clock import MAX_NS, S
+from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.access import Who, can_see, mine, needs_create
@@ -16,7 +15,7 @@ from simulator.runs.models import Recording, Scenario
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import same_owner, usable_by_owner
 from simulator.runs.owners.quota import needs_quota
-from simulator.runs.recordings.exported_fit import imported_fit
+from simulator.runs.recordings.exported_columns import ENDPOINTS_AT_MOST, LONGEST_NAME, MAX_ROWS, recording_from  # noqa: F401  released names
 from simulator.runs.recordings.fits import fits_of, row_with
 from simulator.runs.recordings.proxy_config import LogSetup, report_for
 from simulator.runs.shelf import save_scenario
@@ -27,8 +26,7 @@ from simulator.scenarios.document import ScenarioDocument, parse
 KEPT_LOADED = 4
 """Recordings that a process keeps unpacked."""
 
-SMALL_ROWS, MAX_ROWS = 200_000, 20_000_000
-ENDPOINTS_AT_MOST, LONGEST_NAME = 1000, 200
+SMALL_ROWS = 200_000
 
 
 def formats_of_logs() -> dict[str, str]:
@@ -91,31 +89,6 @@ def keep(read: logs.Recording, who: Who, visibility: str = Visibility.PRIVATE, r
             save_scenario(logs.replay(read, read.today), who, visibility=visibility, confirmed=True)
         return Recording.objects.create(key=read.key, name=read.name[:200], rows=read.rows, span_ns=read.span_ns,
                                         demand=read.demand_ns is not None, visibility=visibility, **facts, **who.marks())
-
-
-def recording_from(raw: dict, field: str) -> logs.Recording:
-    """A Recording out of JSON: {"name", "arrival_ns": [...]}, and where they are known "demand_ns", "asked", "endpoint", "hashed": a list each, "endpoints": names.
-
-    "fitted" is its fit, if it has one. Mistake below `field`.
-    """
-    if not isinstance(raw, dict) or not isinstance(raw.get("name", ""), str):
-        raise Mistake(field, Phrase(N_("{field} must be an object with the keys name, arrival_ns and demand_ns."), field=field))
-    arrivals = _whole_numbers(raw.get("arrival_ns"), f"{field}.arrival_ns")
-    more = {name: _whole_numbers(raw[name], f"{field}.{name}") for name in ("demand_ns", "asked", "endpoint", "hashed")
-            if raw.get(name) is not None}
-    if arrivals[0] != 0 or (np.diff(arrivals) < 0).any():
-        raise Mistake(f"{field}.arrival_ns", Phrase(N_("{field} must start at 0 and never decrease."), field=f"{field}.arrival_ns"))
-    for name, column in more.items():
-        if len(column) != len(arrivals):
-            sentence = N_("{field} must have the same length as arrival_ns ({count:,}).")
-            raise Mistake(f"{field}.{name}", Phrase(sentence, field=f"{field}.{name}", count=len(arrivals)))
-    endpoints = raw.get("endpoints", [])
-    known = isinstance(endpoints, list) and all(isinstance(name, str) and 0 < len(name) <= LONGEST_NAME for name in endpoints)
-    if not known or len(endpoints) > ENDPOINTS_AT_MOST or ("endpoint" in more and more["endpoint"].max() >= len(endpoints)):
-        sentence = N_("{field} must list every endpoint that the requests use (at most {most:,}).")
-        raise Mistake(f"{field}.endpoints", Phrase(sentence, field=f"{field}.endpoints", most=ENDPOINTS_AT_MOST))
-    fitted = imported_fit(raw.get("fitted"), f"{field}.fitted")
-    return logs.Recording(raw.get("name", "")[:200], arrivals, **{"demand_ns": None} | more, endpoints=endpoints, fitted=fitted)
 
 
 def described(row: Recording) -> dict:
@@ -186,18 +159,6 @@ def inputs_of(document: ScenarioDocument, owner: Owned | None = None) -> dict[st
 def _loaded(key: str, fit: str) -> logs.Recording:
     # The key and the fit identify the content, so the cached value is valid for any owner and never goes stale.
     return logs.Recording.from_bytes(bytes(row_with(key, fit).arrays))
-
-
-def _whole_numbers(values, field: str) -> np.ndarray:
-    if isinstance(values, np.ndarray):
-        good = 0 < len(values) <= MAX_ROWS and 0 <= values.min() and values.max() <= MAX_NS
-    else:
-        good = isinstance(values, list) and 0 < len(values) <= MAX_ROWS and all(
-            type(value) is int and 0 <= value <= MAX_NS for value in values)
-    if not good:
-        sentence = N_("{field} must be a list of 1 to {rows:,} integers between 0 and {most:,}.")
-        raise Mistake(field, Phrase(sentence, field=field, rows=MAX_ROWS, most=MAX_NS))
-    return np.asarray(values, np.int64)
 
 
 def _replay(recording: logs.Recording, proxy: proxies.ProxySetup | None) -> dict:

@@ -24,6 +24,7 @@ from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.quota import needs_quota
 from simulator.runs.privacy.redaction import redact, redacted_document
 from simulator.runs.recordings.storage import has_large_inputs, inputs_for
+from simulator.runs.runs.documents import checked_journal
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.sharing import borrow, release, share
 from simulator.scenarios.action_validation import check_action
@@ -140,14 +141,6 @@ def _changed_lane(lanes: Sequence[Run], change: LaneChange, number: int, compari
     document = with_config(parse(redacted_document(source, who)), change["config"], f"lanes.{number}.config")
     return _new(document, who, source.seed, checked_journal(document, source.journal), scenario=comparison.scenario,
                 comparison=comparison, lane=number, lane_title=change.get("title", redact(source.lane_title, source, who)))
-
-
-def checked_journal(document: ScenarioDocument, journal: Iterable[dict]) -> list[Action]:
-    """Actions as documents, on top of the Scenario's own, as the engine takes them; Mistake names "journal.3.target"."""
-    shaped = [checked(ScheduledAction, raw, f"journal.{number}").model_dump() for number, raw in enumerate(journal)]
-    others = [*(action.model_dump() for action in document.actions), *shaped]
-    return [check_action(document.facts, document.options, raw, document.duration_ns, others, f"journal.{number}")
-            for number, raw in enumerate(shaped)]
 
 
 def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Comparison | None = None) -> Run:

@@ -1,12 +1,9 @@
 """Takes a Run out of the database as files for other tools, and in again."""
 
-import re
 from collections.abc import Iterator
-from dataclasses import replace
 
 import numpy as np
 
-from simulator.engine import ENGINE_VERSION
 from simulator.engine.system import registered
 from simulator.engine.words import N_
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
@@ -14,13 +11,14 @@ from simulator.runs import Mistake, Phrase, codec
 from simulator.runs.access import Who, needs_create
 from simulator.runs.privacy.redaction import redacted_run
 from simulator.runs.models import Recording, Run, State
-from simulator.runs.custom_systems.folder import MAX_VERSION_LENGTH, engine_of
+from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.owners.quota import needs_quota
 from simulator.runs.recordings.exported_fit import exported_fit
-from simulator.runs.recordings.storage import inputs_of, keep, recording_from
+from simulator.runs.recordings.storage import inputs_of, keep
 from simulator.runs.runs.creation import create_run
+from simulator.runs.runs.documents import DIGEST, FORMAT, PARTS, check_document, recordings_in  # noqa: F401  released names
 from simulator.runs.runs.presentation import operations, segment_payload
 from simulator.runs.runs.recompute import came_from
 from simulator.runs.runs.worker import prepare
@@ -29,13 +27,8 @@ from simulator.importers.logs.hashes import source_role
 from simulator.scenarios.document import parse
 from simulator.scenarios.recordings.recording import sealed
 
-FORMAT = "distviz-run/1"
 STORY_EVENTS_AT_MOST = 1_000_000
 """Events of a Run whose causes are held in memory together."""
-
-DIGEST = re.compile("[0-9a-f]{64}")
-PARTS = {"format", "engine_version", "scenario", "seed", "journal", "recordings", "state", "digest", "summary", "series"}
-
 
 COMPUTED_ANEW = ("requests", "messages", "shiviz", "chrome-trace")
 """Exports that hold more than what is stored of a Run."""
@@ -79,47 +72,6 @@ def import_document(document: dict, who: Who) -> Run:
     whole = parse(checked["scenario"]).document()
     older = came_from(checked["engine_version"], checked["digest"], checked["summary"], checked["scenario"].get("config"), today=engine_of(whole))
     return create_run(checked["scenario"], who, checked["seed"], journal=checked["journal"], older=older)
-
-
-def check_document(document: dict) -> dict:
-    """`document` with the parts that make a Run; Mistake names the part that is wrong."""
-    if not isinstance(document, dict) or document.get("format") != FORMAT:
-        raise Mistake("format", Phrase(N_('format must be "{format}". To get a valid file, export a run as a single document.'), format=FORMAT))
-    unknown = sorted(set(document) - PARTS)
-    if unknown:
-        raise Mistake(unknown[0], Phrase(N_("{field} is not a valid field in a run document."), field=unknown[0]))
-    if not _known_engine(document.get("engine_version")):
-        sentence = N_("engine_version must be at most {version}: this document was created by a newer version of distviz.")
-        raise Mistake("engine_version", Phrase(sentence, version=ENGINE_VERSION), status=409)
-    whole = {"scenario": None, "seed": None, "journal": [], "recordings": {}, "digest": None, "summary": None} | document
-    if whole["digest"] is not None and not (isinstance(whole["digest"], str) and DIGEST.fullmatch(whole["digest"])):
-        raise Mistake("digest", N_("digest must be 64 hex digits, or null."))
-    whole["summary"] = {} if whole["summary"] is None else whole["summary"]
-    for name, kind in (("scenario", dict), ("journal", list), ("recordings", dict), ("summary", dict)):
-        if not isinstance(whole[name], kind):
-            wanted = "a list" if kind is list else "an object"
-            raise Mistake(name, Phrase(N_("{field} must be {wanted}."), field=name, wanted=wanted))
-    return whole
-
-
-def _known_engine(version: object) -> bool:
-    """Whether this or an earlier distviz had an engine of this version; code of somebody's own may stand behind it (6+1f0c9a)."""
-    if not isinstance(version, str) or len(version) > MAX_VERSION_LENGTH:
-        return False
-    engine, plus, code = version.partition("+")
-    return engine.isascii() and engine.isdecimal() and int(engine) <= int(ENGINE_VERSION) and (not plus or code.isalnum())
-
-
-def recordings_in(document: dict) -> dict:
-    """The Recordings that a run's document brings along, by key."""
-    read = (_named(key, recording_from(raw, f"recordings.{key}")) for key, raw in document.get("recordings", {}).items())
-    return {recording.key: recording for recording in read}
-
-
-def _named(key: str, recording: logs.Recording) -> logs.Recording:
-    """`recording`, without its endpoints if they were no part of what made its `key`: they became one later than the others."""
-    bare = replace(recording, endpoint=None, endpoints=())
-    return bare if recording.key != key == bare.key else recording
 
 
 def export_requests(run: Run) -> Iterator[dict]:
