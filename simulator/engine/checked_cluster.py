@@ -9,6 +9,8 @@ from functools import cached_property
 from typing import cast
 
 from simulator.engine.actor import Crashed, Node
+from simulator.engine.checked_calls import wrong_signature
+from simulator.engine.checked_declarations import accepts
 from simulator.engine.checked_node import RESERVED_NAME, NodeError, check_type, detached, hidden_method, install_checks
 from simulator.engine.cluster import Cluster
 from simulator.engine.field_diff import edit
@@ -51,7 +53,12 @@ class CheckedCluster(Cluster):
         def checked(node: Node, *arguments: object) -> None:
             if len(arguments) == 2:  # a message, which may be delivered twice and is shown as it was sent
                 arguments = (detached(arguments[0]), arguments[1])
-            cast("CheckedCluster", node.cluster)._fields[node.id].run(method, node, *arguments)
+            try:
+                cast("CheckedCluster", node.cluster)._fields[node.id].run(method, node, *arguments)
+            except TypeError:
+                if not accepts(method, 1 + len(arguments)):
+                    raise wrong_signature(role, name, len(arguments)) from None
+                raise
 
         return checked
 

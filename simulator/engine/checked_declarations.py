@@ -1,14 +1,15 @@
 """Repairs or refuses declarations of a custom system that would have no effect, such as a property that watches no existing field."""
 
+import dis
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from inspect import signature
-from itertools import count
+from itertools import count, pairwise
 from types import CodeType, FunctionType
 
-from simulator.engine.actor import snake
-from simulator.engine.checked_node import NodeError
+from simulator.engine.actor import Node, snake
+from simulator.engine.checked_node import RESERVED, RESERVED_NAME, NodeError
 from simulator.engine.cluster import Cluster
 from simulator.engine.properties import Property
 from simulator.engine.words import N_
@@ -35,11 +36,12 @@ def check_messages(cluster: Cluster) -> None:
         handler = f"on_{snake(message.__name__)}"
         if handler in ("on_start", "on_restart"):
             methods = [getattr(node, handler) for node in cluster.ordered]
-            if not (all(_accepts(method, 0) for method in methods) and any(_accepts(method, 2) for method in methods)):
+            if not (all(accepts(method, 0) for method in methods) and any(accepts(method, 2) for method in methods)):
                 raise NodeError(TAKEN_HANDLER, name=message.__name__, handler=handler)
 
 
-def _accepts(method: Callable[..., object], arguments: int) -> bool:
+def accepts(method: Callable[..., object], arguments: int) -> bool:
+    """Whether `method` can be called with this many positional arguments."""
     try:
         signature(method).bind(*[None] * arguments)
     except TypeError:
@@ -58,6 +60,26 @@ def check_watches(cluster: Cluster) -> None:
             if set(_attribute_names(code)).isdisjoint(checked.watch):
                 name = checked.watch if isinstance(checked.watch, str) else ", ".join(checked.watch)
                 raise NodeError(NOT_WATCHED, property=checked.key, name=name)
+
+
+def check_unchecked_nodes(cluster: Cluster) -> None:
+    """NodeError if a custom node with `check_nodes=False` assigns a name of the engine. Faults would silently have no effect."""
+    passed = cluster.facts.cache.setdefault("no reserved names", set())
+    for role in dict.fromkeys(type(node) for node in cluster.ordered):
+        if role not in passed and not role.__module__.startswith("simulator.systems."):
+            for name, _code, _line in reserved_assignments(role, (*RESERVED, "state")):
+                raise NodeError(RESERVED_NAME, name=f"{role.__name__}.{name}")
+            passed.add(role)
+
+
+def reserved_assignments(role: type[Node], names: tuple[str, ...]) -> Iterator[tuple[str, CodeType, int]]:
+    """The name, method and line of each `self.NAME = ...` in the class and its custom base classes, for these names."""
+    bases = [base for base in role.__mro__ if not base.__module__.startswith(f"{__package__}.")]
+    for code in (member.__code__ for base in bases for member in vars(base).values() if isinstance(member, FunctionType)):
+        for before, step in pairwise(dis.get_instructions(code)) if code.co_argcount and set(names) & set(code.co_names) else ():
+            loaded = before.argval[-1:] if isinstance(before.argval, tuple) else (before.argval,)  # Python 3.13 loads two at once
+            if step.opname == "STORE_ATTR" and step.argval in names and "LOAD_" in before.opname and loaded == code.co_varnames[:1]:
+                yield step.argval, code, (step.positions and step.positions.lineno) or code.co_firstlineno
 
 
 def _own_values(module: str) -> Iterable[object]:

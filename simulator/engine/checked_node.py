@@ -4,12 +4,14 @@
 """
 
 import sys
+from collections.abc import Hashable
 from copy import deepcopy
 from dataclasses import is_dataclass
 from traceback import walk_tb
 from typing import Literal
 
 from simulator.engine.actor import Node
+from simulator.engine.checked_calls import NodeError, check_point, check_send, check_then, check_timer
 from simulator.engine.field_values import immutable, unsupported
 from simulator.engine.words import N_
 
@@ -22,14 +24,6 @@ LIST = N_("{name} contains a list: use a tuple, and replace it instead of mutati
 SET = N_("{name} contains a set: use a frozenset, and replace it instead of mutating it.")
 NOT_FINITE = N_("{name} contains {value}, which a trace cannot record: use None or a finite number.")
 OTHER_TYPE = N_("{name} contains a value of type {type}, which a trace cannot record: use a number, str, Enum, tuple, frozenset or dict.")
-
-
-class NodeError(Exception):
-    """A custom node breaks a rule of the engine. The message is one sentence: `template`, marked with N_, filled with `values`."""
-
-    def __init__(self, template: str, **values: str) -> None:
-        super().__init__(template.format(**values) if values else template)
-        self.template, self.values = template, values
 
 
 class _EngineState:
@@ -47,11 +41,27 @@ class CheckedNode(Node):
 
     def send(self, dst: str, m: object) -> None:
         """See Node.send."""
+        check_send(self, dst, m)
         names = getattr(m, "_fields", None)
         if isinstance(m, tuple) and names and not immutable(m):
             for name, value in zip(names, m, strict=True):
                 check_type(f"{type(m).__name__}.{name}", value, finite=False)
         super().send(dst, detached(m))
+
+    def set_timer(self, name: str, after_ns: int, about: Hashable = None) -> None:
+        """See Node.set_timer."""
+        check_timer(self, name)
+        super().set_timer(name, after_ns, about)
+
+    def persist(self, *fields: str, force: bool = True, then: str = "", about: Hashable = None) -> None:
+        """See Node.persist."""
+        check_then(self, then)
+        super().persist(*fields, force=force, then=then, about=about)
+
+    def reach(self, point: str, chance: float = 0.0, restart_after_ns: int | None = None) -> None:
+        """See Node.reach."""
+        check_point(self, point)
+        super().reach(point, chance, restart_after_ns)
 
     def note(self, template: str, **values: object) -> None:
         """See Node.note."""

@@ -9,6 +9,7 @@ from array import array
 from collections import Counter
 from itertools import compress
 
+from simulator.engine.checked_calls import NOT_A_BREACH, NodeError
 from simulator.engine.display_log import DisplayLog
 from simulator.engine.field_diff import WHOLE, edit
 from simulator.engine.failure import note_property
@@ -131,6 +132,8 @@ class Telling:
                 self._plans = self._planned(tuple([other for other in self._asked if other is not one]))
                 self._row("reached", {"at_ns": world.now_ns, "property": one.key})
         elif one.key not in self.breaches:  # it is asked on, for its ghost must go on
+            if not hasattr(found, "template"):
+                raise NodeError(NOT_A_BREACH, name=one.key, value=repr(found))
             row = {"at_ns": world.now_ns, "property": one.key, "template": found.template, "values": plain(found.values),
                    "node": node.id, "event": world.event}
             self.breaches[one.key] = row
