@@ -1,6 +1,7 @@
 """What outlives every process: Scenarios, Recordings, Runs with their Segments, Comparisons, Hunts, Experiments."""
 
 import uuid
+from collections.abc import Iterator
 
 from django.conf import settings
 from django.db import models
@@ -339,6 +340,15 @@ class Experiment(Owned):
     def progress(self) -> int:
         """How many replications and pilots were computed."""
         return self.done
+
+    def read_cells(self, *fields: str) -> Iterator["ExperimentCell"]:
+        """The cells in order. The large fields, "records" and "tail", are loaded only if they are named, a few cells at a time."""
+        cells = self.cells.order_by("number").defer(*{"records", "tail"} - {*fields})
+        return cells.iterator(10) if fields else iter(cells)
+
+    def read_cell(self, number: int, *fields: str) -> "ExperimentCell":
+        """One cell, with the large fields that are named."""
+        return self.cells.defer(*{"records", "tail"} - {*fields}).get(number=number)
 
 
 class ExperimentCell(models.Model):

@@ -4,6 +4,11 @@ There, text is English and settings are empty. The same goes for a process in wh
 """
 
 import sys
+from collections.abc import Callable
+from gettext import translation as load_catalogue
+from pathlib import Path
+
+CATALOGUES = Path(__file__).parents[1] / "web" / "locale"
 
 
 def is_set_up() -> bool:
@@ -28,6 +33,12 @@ def get_language() -> str | None:
     from django.utils import translation
 
     return translation.get_language()
+
+
+def translator(language: str) -> Callable[[str], str]:
+    """A gettext for `language`, such as "zh-hans", whichever language is active."""
+    code, _dash, script = language.partition("-")
+    return load_catalogue("django", CATALOGUES, [f"{code}_{script.title()}" if script else code], fallback=True).gettext
 
 
 def setting(name: str) -> str:

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from django.utils.translation import gettext as _
+from simulator.runs.optional_django import gettext as _
 
 
 def format_slo(slo: Mapping[str, Any] | None) -> str:

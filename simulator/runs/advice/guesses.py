@@ -1,7 +1,6 @@
 """The warning about the guessed values of an imported diagram, in the reader's language."""
 
-from django.utils.translation import gettext
-
+from simulator.runs.optional_django import gettext
 from simulator.runs.told import told
 from simulator.scenarios.document import ScenarioDocument
 from simulator.systems.architecture.config import Config

@@ -25,12 +25,12 @@ from simulator.runs.owners.owned import Visibility
 from simulator.runs.recordings.storage import inputs_for
 from simulator.runs.runs.creation import create_run
 from simulator.runs.runs.recompute import came_from
-from simulator.scenarios.document import ScenarioDocument, bare, parse, with_config
+from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import plan as experiments
 from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options
+from simulator.scenarios.experiments.plan import changed
 from simulator.scenarios.experiments.server_groups import main_group
 from simulator.scenarios.questions import plan as question_plan
-from simulator.scenarios.replayed import resampled
 
 WHOLE = ("config", "duration_s", "objective")
 """What an Experiment may change of the Scenario before the axes are laid over it."""
@@ -100,16 +100,6 @@ def _made(whole: ScenarioDocument, plan: dict, requests: float, who: Who, **more
         made.save()
         transaction.on_commit(partial(task_queue.queue_experiment, made.pk, made.generation))
     return made
-
-
-def changed(document: dict, wanted: dict) -> ScenarioDocument:
-    """The Scenario with what `wanted` changes of it as a whole. Each seed is another day like a Recording, unless that is said otherwise."""
-    raw = bare(document)
-    if wanted.get("duration_s") is not None:
-        raw["duration_s"] = wanted["duration_s"]
-    if "objective" in wanted:
-        raw["objective"] = wanted["objective"]
-    return with_config(resampled(parse(raw)), wanted.get("config") or {})
 
 
 def cancel_experiment(experiment: Experiment, who: Who) -> None:

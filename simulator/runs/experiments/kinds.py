@@ -1,19 +1,22 @@
 """The interface that the two kinds of experiment implement. Plans, chunks, leases and stages are the same for both."""
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
 from pydantic import JsonValue
 
 from simulator.judges.tail import Tail
+from simulator.runs.experiments.data import CellData, ExperimentData
 from simulator.runs.experiments.latency import LatencyExperiment
 from simulator.runs.experiments.metrics import MetricExperiment
-from simulator.runs.experiments.speed import Pace
-from simulator.runs.models import Experiment, ExperimentCell
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments.design import LATENCY, METRICS, Design, design_of
-from simulator.scenarios.experiments.results import Axis, AxisOption
+from simulator.scenarios.experiments.results import Axis, AxisOption, Plan
 from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.recordings.recording import Recording
+
+if TYPE_CHECKING:
+    from simulator.runs.experiments.speed import Pace
 
 
 class ExperimentKind(Protocol):
@@ -27,27 +30,27 @@ class ExperimentKind(Protocol):
     def default_axes(self, document: ScenarioDocument, options: Sequence[AxisOption]) -> tuple[list[Axis], list[Axis]]:
         """The axes that the form starts with: (for a grid, for a sizing)."""
 
-    def pace(self) -> Pace | None:
+    def pace(self) -> "Pace | None":
         """The expected computing speed, if it is known."""
 
     # Execution
 
-    def replicate(self, row: Experiment, cell: ExperimentCell, document: ScenarioDocument, seed: int,
+    def replicate(self, plan: Plan, cell: CellData, document: ScenarioDocument, seed: int, inputs: Mapping[str, Recording],
                   beat: Callable[[], None]) -> tuple[Mapping[str, object], Tail]:
-        """Run the cell's scenario `document` with `seed`. Return its record and its latency histogram."""
+        """Run the cell's scenario `document` with `seed` on the recordings `inputs`. Return its record and its latency histogram."""
 
-    def summarise(self, cell: ExperimentCell, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
+    def summarise(self, cell: CellData, document: ScenarioDocument, tail: Tail) -> Mapping[str, object]:
         """The statistics of the cell's records. `tail` is their merged latency histogram."""
 
     # Presentation
 
-    def conclusion(self, row: Experiment, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
+    def conclusion(self, row: ExperimentData, document: ScenarioDocument) -> tuple[Mapping[str, object], dict[str, Phrase]]:
         """The result of a grid with at least two seeds in every cell, and its headline for each metric."""
 
-    def assumptions(self, row: Experiment, document: ScenarioDocument) -> list[Phrase]:
+    def assumptions(self, row: ExperimentData, document: ScenarioDocument) -> list[Phrase]:
         """The assumptions behind the result."""
 
-    def experiment_fields(self, row: Experiment, document: ScenarioDocument) -> dict[str, object]:
+    def experiment_fields(self, row: ExperimentData, document: ScenarioDocument) -> dict[str, object]:
         """Additional fields for the JSON of the experiment."""
 
     def axis_unit(self, document: ScenarioDocument, path: str) -> str:
@@ -56,21 +59,21 @@ class ExperimentKind(Protocol):
     def value_fields(self, document: ScenarioDocument, path: str, value: JsonValue) -> dict[str, object]:
         """Additional fields for the JSON of a value on an axis."""
 
-    def cell_fields(self, row: Experiment, document: ScenarioDocument, cell: ExperimentCell) -> dict[str, object]:
+    def cell_fields(self, row: ExperimentData, document: ScenarioDocument, cell: CellData) -> dict[str, object]:
         """The statistics of a cell as JSON."""
 
-    def cell_details(self, cell: ExperimentCell) -> dict[str, object]:
+    def cell_details(self, cell: CellData) -> dict[str, object]:
         """Additional fields for a cell that is requested on its own, such as its replications."""
 
     # Export
 
-    def cell_rows(self, row: Experiment, document: ScenarioDocument, cells: Sequence[ExperimentCell]) -> list[dict[str, object]]:
+    def cell_rows(self, row: ExperimentData, document: ScenarioDocument, cells: Sequence[CellData]) -> list[dict[str, object]]:
         """One table row per cell, all with the same columns."""
 
-    def replication_exporter(self, row: Experiment, document: ScenarioDocument) -> Callable[[ExperimentCell], list[dict[str, object]]]:
+    def replication_exporter(self, row: ExperimentData, document: ScenarioDocument) -> Callable[[CellData], list[dict[str, object]]]:
         """A function that returns one table row per replication of a cell, with the same columns for every cell."""
 
-    def example_replication(self, row: Experiment, document: ScenarioDocument) -> dict[str, object]:
+    def example_replication(self, row: ExperimentData, document: ScenarioDocument) -> dict[str, object]:
         """A placeholder row that defines the columns and their types while there is no replication."""
 
 

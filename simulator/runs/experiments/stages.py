@@ -6,12 +6,11 @@ has one, or two if it is a recovery map.
 
 from django.utils import timezone
 
-from simulator.engine.clock import ns_from_s
 from simulator.runs.experiments import questions
+from simulator.runs.experiments.slots import apply_pilots, planned_warm_up_ns, probes
 from simulator.runs.models import Experiment, ExperimentCell, State
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments.plan import cells, needs_pilot, slot as replication, warm_ups
-from simulator.scenarios.experiments.replication import least_warm_up
+from simulator.scenarios.experiments.plan import cells, needs_pilot, slot as replication
 from simulator.scenarios.experiments.sizing import PILOT, wanted
 
 PILOTS, REPLICATIONS = range(2)
@@ -27,7 +26,7 @@ def begin(experiment: Experiment) -> None:
         _next_probes(experiment)
         return
     pilots = needs_pilot(experiment.plan)
-    warm_ns = None if pilots else ns_from_s(experiment.plan["warm_up_s"])
+    warm_ns = planned_warm_up_ns(experiment.plan)
     rows = [ExperimentCell(experiment=experiment, number=number, at=list(at), warm_ns=warm_ns)
             for number, at in enumerate(cells(experiment.plan["axes"]))]
     ExperimentCell.objects.bulk_create(rows)
@@ -70,23 +69,15 @@ def advance(experiment: Experiment) -> bool:
         if _next_tasks(experiment):
             return True
     elif experiment.plan["kind"] == "sizing":
-        _settle_probes(experiment, document)
+        _settle(experiment, document)
         if _next_probes(experiment):
             return True
     elif experiment.stage == PILOTS:
-        _settle_grid(experiment, document)
+        _settle(experiment, document)
         _open(experiment, REPLICATIONS, experiment.total - experiment.stage_slots)
         return True
     experiment.state, experiment.finished = State.DONE, timezone.now()
     return False
-
-
-def probes(experiment: Experiment) -> dict[tuple, dict[int, dict]]:
-    """What is known of a sizing, by Cell and number of servers: {"number", "records", "warm_ns"}."""
-    found: dict = {}
-    for row in experiment.cells.defer("tail"):
-        found.setdefault(tuple(row.at), {})[row.servers] = {"number": row.number, "records": row.records, "warm_ns": row.warm_ns}
-    return found
 
 
 def store(rows: list[ExperimentCell], fields: list[str]) -> None:
@@ -94,19 +85,12 @@ def store(rows: list[ExperimentCell], fields: list[str]) -> None:
     ExperimentCell.objects.bulk_create(rows, update_conflicts=True, unique_fields=["id"], update_fields=fields)
 
 
-def _settle_grid(experiment: Experiment, document: ScenarioDocument) -> None:
+def _settle(experiment: Experiment, document: ScenarioDocument) -> None:
     """Pilots say what the replications leave out."""
-    rows = list(experiment.cells.all())
-    found = warm_ups(document, experiment.plan, {tuple(row.at): row.pilot_ns for row in rows})
+    rows = apply_pilots(document, experiment.plan, list(experiment.cells.filter(warm_ns=None)))
     for row in rows:
-        row.warm_ns, row.stamp = found[tuple(row.at)], experiment.stamp
+        row.stamp = experiment.stamp
     store(rows, ["warm_ns", "stamp"])
-
-
-def _settle_probes(experiment: Experiment, document: ScenarioDocument) -> None:
-    least = least_warm_up(document, experiment.plan["sizing"]["lost"])
-    for row in experiment.cells.filter(warm_ns=None, pilot_ns__isnull=False):
-        experiment.cells.filter(pk=row.pk).update(warm_ns=max(row.pilot_ns, least), stamp=experiment.stamp)
 
 
 def _next_probes(experiment: Experiment) -> bool:
@@ -115,7 +99,7 @@ def _next_probes(experiment: Experiment) -> bool:
     wants = wanted(experiment.plan, pilots, known)
     if not wants:
         return False
-    warm_ns, count = None if pilots else ns_from_s(experiment.plan["warm_up_s"]), experiment.cells.count()
+    warm_ns, count = planned_warm_up_ns(experiment.plan), experiment.cells.count()
     new = [(at, servers) for at, servers, _seeds in wants if servers not in known.get(at, {})]
     ExperimentCell.objects.bulk_create([
         ExperimentCell(experiment=experiment, number=count + place, at=list(at), servers=servers, warm_ns=warm_ns, stamp=experiment.stamp)

@@ -17,20 +17,18 @@ from django.utils import timezone
 
 from simulator.engine.compiled import NotCompiled
 from simulator.engine.words import N_
-from simulator.judges.tail import NOTHING, Tail, together, unpacked
+from simulator.judges.tail import NOTHING, Tail
 from simulator.runs import Phrase
 from simulator.runs.scheduling import compiler, leased_work, long_steps, task_queue
 from simulator.runs.announce import announce
 from simulator.runs.experiments import questions, stages
-from simulator.runs.experiments.kinds import kind_of
+from simulator.runs.experiments.slots import SlotResults
 from simulator.runs.scheduling.leased_work import ATTEMPTS_AT_MOST, LeaseHeartbeat, Limit, chunk_size, lease, take_step, still_active
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentCell, ExperimentChunk, State
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.scheduling.task_queue import CHAINS, EXPERIMENT
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.experiments import cell as cells, replication
 from simulator.scenarios.experiments.plan import cell_document
-from simulator.scenarios.experiments.sizing import PILOT
 
 OVERRUN = 2
 """A step that needs so many times the work that it should leaves the rest of its chunk to others."""
@@ -95,20 +93,13 @@ def _new_chunk(experiment: Experiment) -> ExperimentChunk | None:
             experiment=experiment, stage=experiment.stage, number=experiment.claimed, count=count, lease_until=lease())
 
 
-class Played:
+class Played(SlotResults):
     """What the slots of a chunk measured, by Cell; `count` of them, from the first on."""
 
     def __init__(self):
+        super().__init__()
         self.count = 0
         self.documents: dict[int, ScenarioDocument] = {}
-        self.pilots: dict[int, int] = {}
-        self.records: dict[int, list[dict]] = {}
-        self.tails: dict[int, list[Tail]] = {}
-
-    def take(self, number: int, record: dict, tail: Tail) -> None:
-        """One replication of Cell `number`."""
-        self.records.setdefault(number, []).append(record)
-        self.tails.setdefault(number, []).append(tail)
 
 
 def play(experiment: Experiment, chunk: ExperimentChunk, beat) -> Played:
@@ -122,7 +113,7 @@ def play(experiment: Experiment, chunk: ExperimentChunk, beat) -> Played:
         if questions.is_question(experiment):
             played.take(number, questions.perform(experiment, rows[number], beat), Tail(NOTHING))
         else:
-            _play_slot(experiment, made[number], rows[number], seed, played, beat)
+            played.run(experiment.plan, rows[number], made[number], seed, inputs_of(made[number], experiment), beat)
         played.count += 1
         if time.thread_time() > work_until or time.monotonic() > until:
             break
@@ -144,14 +135,6 @@ def _documents_of(experiment: Experiment, rows: dict[int, ExperimentCell]) -> di
         document = parse(experiment.document)
         known.update({place: cell_document(document, experiment.plan, *place) for place in new})
     return {number: known[place] for number, place in places.items()}
-
-
-def _play_slot(experiment: Experiment, document: ScenarioDocument, row: ExperimentCell, seed: int, played: Played, beat) -> None:
-    plan = experiment.plan
-    if seed == PILOT:
-        played.pilots[row.number] = replication.pilot(document, plan["first_seed"] + plan["seeds"], inputs_of(document), beat)
-        return
-    played.take(row.number, *kind_of(document).replicate(experiment, row, document, plan["first_seed"] + seed, beat))
 
 
 def add(experiment: Experiment, chunk: ExperimentChunk, played: Played, seconds: float = 0.0) -> int:
@@ -192,13 +175,7 @@ def _add_to_cells(experiment: Experiment, played: Played, seeds: int) -> None:
     rows = list(experiment.cells.filter(number__in={*played.pilots, *played.records}))
     for row in rows:
         row.stamp = experiment.stamp
-        row.pilot_ns = played.pilots.get(row.number, row.pilot_ns)
-        if row.number in played.records:
-            tail = together([unpacked(bytes(row.tail)), *played.tails[row.number]])
-            row.records = cells.added(row.records, played.records[row.number])
-            row.tail = tail.pack(compress=len(row.records) == seeds)
-            if document := played.documents.get(row.number):  # the tasks of a question have none
-                row.facts = kind_of(document).summarise(row, document, tail)
+        played.add_to(row, played.documents.get(row.number), seeds)  # the tasks of a question have no document
     stages.store(rows, ["stamp", "pilot_ns", *(["records", "tail", "facts"] if played.records else [])])
 
 

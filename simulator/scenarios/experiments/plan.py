@@ -14,13 +14,14 @@ from pydantic import Field
 from simulator.engine.words import N_
 from simulator.judges.objective import Objective
 from simulator.scenarios.checked import checked, loaded
-from simulator.scenarios.document import MAX_SEED, Line, Part, ScenarioDocument
+from simulator.scenarios.document import MAX_SEED, Line, Part, ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.experiments.axes import cells, check_axes, is_choice, with_cell
 from simulator.scenarios.experiments.design import design_of
 from simulator.scenarios.experiments.replication import LEAST_SHARE_OF_LOSS, least_warm_up
 from simulator.scenarios.experiments.pairs import compares_all
 from simulator.scenarios.experiments.results import Plan
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.replayed import resampled
 from simulator.scenarios.size import expected_work
 
 SEEDS = {"grid": 10, "sizing": 30}
@@ -61,6 +62,16 @@ class Wanted(Part):
     first_seed: int = Field(1, ge=0, le=MAX_SEED)
     warm_up_s: Annotated[float, Field(ge=0)] | None = None
     sizing: SizingWanted | None = None
+
+
+def changed(document: dict, wanted: dict) -> ScenarioDocument:
+    """The Scenario with what `wanted` changes of it as a whole. Each seed is another day like a Recording, unless that is said otherwise."""
+    raw = bare(document)
+    if wanted.get("duration_s") is not None:
+        raw["duration_s"] = wanted["duration_s"]
+    if "objective" in wanted:
+        raw["objective"] = wanted["objective"]
+    return with_config(resampled(parse(raw)), wanted.get("config") or {})
 
 
 def planned(document: ScenarioDocument, raw: dict) -> dict:

@@ -103,8 +103,13 @@ LatencyMetric = Literal["p99_ms", "mean_ms"]
 class LatencyFacts(TypedDict):
     """The statistics of a cell. Older versions stored none of the optional fields."""
 
+    done: int
+    unstable: int
     stable: bool | None
+    stability: dict[str, JsonValue] | None
     requests: int
+    extras: dict[str, Estimate | None]
+    worst: WorstSeed | None
     latency_ms: dict[str, Estimate] | None
     failure_share: Estimate | None
     outcomes: dict[str, float]

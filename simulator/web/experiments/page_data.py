@@ -6,7 +6,9 @@ Where the system's own metrics are estimated, a row is {"title", "done", "seeds"
 """
 
 from django.utils.formats import number_format
-from django.utils.translation import gettext as _, ngettext
+from django.utils.translation import ngettext
+
+from simulator.runs.optional_django import gettext as _
 
 UNFINISHED = ("queued", "running")
 SHORT = 6

@@ -9,11 +9,10 @@ from functools import partial
 
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
-from django.utils.translation import get_language, gettext as _
 
-from simulator.runs import service
-from simulator.runs.models import Experiment
-from simulator.web import shown
+from simulator.runs.experiments.data import ExperimentData
+from simulator.runs.experiments.results import whole_cell_json
+from simulator.runs.optional_django import get_language, gettext as _
 from simulator.web.experiments import report_advice
 from simulator.web.experiments.page_data import amount, servers_title, shown_in, unit_of
 from simulator.web.experiments.report_calibration import trace_calibration
@@ -47,17 +46,29 @@ AT_ONCE = 1e-4
 """Times below this share of the longest are left out of a plot: nearly all requests took longer, and it would be empty there."""
 
 
-def html(row: Experiment, who) -> str:
-    """The report, in the language in force."""
+def html(row, who) -> str:
+    """The report of a stored Experiment, in the language in force."""
+    from simulator.runs import service  # deferred: the Python API uses the rest of this module without a database
+    from simulator.web import shown
+
     facts = service.experiment_json(row, who)
-    system = shown.system(facts["system"])
+    return render(row, facts, shown.system(facts["system"]), service.redact(request_body(row), row, who))
+
+
+def request_body(row: ExperimentData) -> dict:
+    """The body of the POST request that reproduces an experiment."""
+    return {"document": row.document, **{name: value for name, value in row.plan.items() if value is not None}}
+
+
+def render(row: ExperimentData, facts: dict, system: dict, request: dict) -> str:
+    """The report. facts: the experiment as JSON; system: with "modelled" and "left_out"; request: as `request_body` gives it."""
     results = _of_metrics(facts) if "metrics" in facts else [
         traffic(facts["recording"], facts["warnings"]), _sizes(facts), _plots(facts), _tails(row, facts), _cells(facts), _pairs(facts),
         _loads(facts)]
     parts = [_head(facts), report_advice.warnings(facts["warnings"]), _setting(facts), *results, report_advice.changes(facts["changes"]),
              trace_calibration(facts["calibration"], facts["warnings"]),
              _list(_("Assumptions"), facts["assumptions"]), _list(_("Modelled"), system["modelled"]),
-             _list(_("Not modelled"), system["left_out"]), _again(row, who)]
+             _list(_("Not modelled"), system["left_out"]), _again(request)]
     body = format_html_join("\n", "{}", ((part,) for part in parts))
     return format_html('<!doctype html>\n<html lang="{}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">'
                        "<title>{}</title><style>{}</style></head><body>\n{}\n</body></html>\n",
@@ -116,8 +127,8 @@ def _plots(facts: dict) -> SafeString:
         (_("Goodput (requests/s)"), lambda cell: cell["goodput_per_s"])])
 
 
-def _plotted(facts: dict, picks: list[tuple]) -> SafeString:
-    """Along the load, or an axis of numbers: of every line of cells, each of `picks`, (title, function of a cell -> its estimate)."""
+def x_axis(facts: dict) -> tuple[int, str] | None:
+    """The index and title of the axis to plot along: the load, or an axis of numbers. None if there is none, and for a sizing."""
     axes = facts["axes"]
     along = next((number for number, axis in enumerate(axes) if axis["load"]), None)
     if along is None:
@@ -125,9 +136,16 @@ def _plotted(facts: dict, picks: list[tuple]) -> SafeString:
             type(value["value"]) in (int, float) for value in axis["values"])]
         along = min(numeric, key=lambda number: number == facts.get("compared"), default=None)
     if along is None or facts["sizing"]:
-        return mark_safe("")
+        return None
     unit = _("requests/s") if axes[along]["unit"] == "1/s" else axes[along]["unit"]
-    title = f"{axes[along]['title']} ({unit})" if unit else axes[along]["title"]
+    return along, f"{axes[along]['title']} ({unit})" if unit else axes[along]["title"]
+
+
+def _plotted(facts: dict, picks: list[tuple]) -> SafeString:
+    """Along the load, or an axis of numbers: of every line of cells, each of `picks`, (title, function of a cell -> its estimate)."""
+    if (axis := x_axis(facts)) is None:
+        return mark_safe("")
+    along, title = axis
     drawn = [(name, plot(_lines(facts, along, pick), title, name)) for name, pick in picks]
     return format_html_join("\n", "<h2>{}</h2>{}", [one for one in drawn if one[1]])
 
@@ -143,7 +161,7 @@ def _lines(facts: dict, along: int, pick) -> list[dict]:
     return [{"name": name, "points": points} for name, points in lines.items() if points]
 
 
-def _tails(row: Experiment, facts: dict) -> SafeString:
+def _tails(row: ExperimentData, facts: dict) -> SafeString:
     """The complementary distributions: of the numbers of servers found, of the last load that all are stable at, or of the first cells."""
     wanted = [cell["number"] for cell in facts["cells"] if cell["latency_ms"]]
     sizes = (facts["answer"] or {}).get("sizes", ())
@@ -152,8 +170,8 @@ def _tails(row: Experiment, facts: dict) -> SafeString:
         best = max(reversed(facts["answer"]["points"]), key=lambda point: (sum(number in wanted for number in point["cells"]), point["at"].count(None)))
         wanted = [number for number in best["cells"] if number in wanted]
     series = []
-    for cell in sorted(row.cells.filter(number__in=wanted[:TAILS_AT_MOST]).select_related("experiment__scenario"), key=lambda cell: cell.at):
-        whole = service.cell_json(cell)
+    for cell in sorted((row.read_cell(number, "records", "tail") for number in sorted(wanted[:TAILS_AT_MOST])), key=lambda cell: cell.at):
+        whole = whole_cell_json(row, cell)
         tail = whole["tail"]
         points = [(ms, share, None) for ms, share in zip(tail["ms"], tail["share"], strict=True) if ms > tail["ms"][-1] * AT_ONCE]
         servers = servers_title(whole) if cell.servers is not None else ""
@@ -321,9 +339,8 @@ def _list(title: str, sentences) -> SafeString:
     return format_html("<h2>{}</h2><ul>{}</ul>", title, format_html_join("", "<li>{}</li>", ((sentence,) for sentence in sentences)))
 
 
-def _again(row: Experiment, who) -> SafeString:
+def _again(request: dict) -> SafeString:
     """What makes the same numbers again."""
-    plan = {name: value for name, value in row.plan.items() if value is not None}
-    body = json.dumps(service.redact({"document": row.document, **plan}, row, who), ensure_ascii=False, indent=1)
+    body = json.dumps(request, ensure_ascii=False, indent=1)
     return format_html("<h2>{}</h2><details><summary>{}</summary><pre>{}</pre></details>", _("How to reproduce"),
                        _("POST this to /api/experiments/ to reproduce the results exactly."), body)

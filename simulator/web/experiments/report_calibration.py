@@ -5,7 +5,8 @@ from typing import TypedDict
 
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
-from django.utils.translation import gettext as _
+
+from simulator.runs.optional_django import gettext as _
 
 
 class Entry(TypedDict):

@@ -45,17 +45,22 @@ def plot(series: list[dict], x_title: str, y_title: str, log_x: bool = False, lo
 
     "" where there is nothing to be drawn.
     """
-    points = [point for one in series for point in one["points"]]
-    if not points:
+    if not any(one["points"] for one in series):
         return mark_safe("")
+    legend = format_html_join("", "{}", ((_entry(number, one["name"]),) for number, one in enumerate(series)))
+    return format_html(
+        '<figure><svg viewBox="0 0 {} {}" role="img"><title>{}: {}</title>{}</svg><figcaption>{}</figcaption></figure>',
+        WIDE, HIGH, y_title, x_title, plot_elements(series, x_title, y_title, log_x, log_y), legend)
+
+
+def plot_elements(series: list[dict], x_title: str, y_title: str, log_x: bool = False, log_y: bool = False) -> SafeString:
+    """The axes and lines of `plot`, without the <svg> element and the legend. There must be at least one point."""
+    points = [point for one in series for point in one["points"]]
     x = Scale([point[0] for point in points], LEFT, WIDE - RIGHT, log_x, from_zero=False)
     ends = [end for _x, y, half in points for end in (_interval(y, half or 0) if not log_y else (y,))]
     y = Scale(ends, HIGH - BOTTOM, TOP, log_y)
     lines = format_html_join("", "{}", ((_line(number, one, x, y),) for number, one in enumerate(series)))
-    legend = format_html_join("", "{}", ((_entry(number, one["name"]),) for number, one in enumerate(series)))
-    return format_html(
-        '<figure><svg viewBox="0 0 {} {}" role="img"><title>{}: {}</title>{}{}</svg><figcaption>{}</figcaption></figure>',
-        WIDE, HIGH, y_title, x_title, _axes(x, y, x_title, y_title), lines, legend)
+    return format_html("{}{}", _axes(x, y, x_title, y_title), lines)
 
 
 def _interval(value: float, half: float) -> tuple[float, float]:

@@ -5,8 +5,8 @@ from typing import Literal, TypedDict
 
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString, mark_safe
-from django.utils.translation import gettext as _
 
+from simulator.runs.optional_django import gettext as _
 from simulator.web.experiments.report_plots import plot
 
 FIGURES: tuple[Literal["mean_ms", "p50_ms", "p90_ms", "p99_ms"], ...] = ("mean_ms", "p50_ms", "p90_ms", "p99_ms")
