@@ -1,7 +1,7 @@
 """Explains a call of the node API that cannot work, such as a message without a handler. Each function raises NodeError."""
 
 from difflib import get_close_matches
-from typing import NoReturn
+from typing import NoReturn, get_args
 
 from simulator.engine.actor import Node, snake
 from simulator.engine.words import N_
@@ -15,6 +15,7 @@ UNDECLARED_TIMER = N_("The timer {name} is not declared: add it to timers= in @a
 UNHANDLED_TIMER = N_("{role} has no handler for the timer {name}: define {handler}(self).")
 UNHANDLED_WRITE = N_("{role} has no handler for then={name}: define {handler}(self).")
 UNDECLARED_POINT = N_("The crash point {name} is not declared: add it to points= in @actors.")
+MISSPELT_BUG = N_("lacks({name}) names no planted bug. Did you mean {faulty}?")
 SIGNATURE = N_("{name} has the wrong parameters: the engine calls it as {call}.")
 NOT_A_BREACH = N_("The invariant {name} returned {value}: return Breach(...) on a violation, and None otherwise.")
 
@@ -58,6 +59,16 @@ def check_point(node: Node, point: str) -> None:
     """The crash point must be declared."""
     if point not in node.cluster.facts.points:
         raise NodeError(UNDECLARED_POINT, name=repr(point))
+
+
+def check_rule(node: Node, rule: str) -> None:
+    """A misspelling of the selected bug would leave it switched off, and a hunt would report nothing."""
+    faulty = getattr(node.options, "faulty", "none")
+    if faulty in ("none", rule) or rule in node.cluster.facts.twins:
+        return
+    choices = get_args(getattr(node.options.__class__, "model_fields", {})["faulty"].annotation)
+    if choices and rule not in choices and get_close_matches(rule, choices, 1) == [faulty]:
+        raise NodeError(MISSPELT_BUG, name=repr(rule), faulty=repr(faulty))
 
 
 def wrong_signature(role: type[Node], handler: str, arguments: int) -> NodeError:

@@ -11,7 +11,7 @@ from traceback import walk_tb
 from typing import Literal
 
 from simulator.engine.actor import Node
-from simulator.engine.checked_calls import NodeError, check_point, check_send, check_then, check_timer
+from simulator.engine.checked_calls import NodeError, check_point, check_rule, check_send, check_then, check_timer
 from simulator.engine.field_values import immutable, unsupported
 from simulator.engine.words import N_
 
@@ -62,6 +62,11 @@ class CheckedNode(Node):
         """See Node.reach."""
         check_point(self, point)
         super().reach(point, chance, restart_after_ns)
+
+    def lacks(self, rule: str) -> bool:
+        """See Node.lacks."""
+        check_rule(self, rule)
+        return super().lacks(rule)
 
     def note(self, template: str, **values: object) -> None:
         """See Node.note."""

@@ -9,10 +9,11 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files
 from simulator.runs.custom_systems.load_errors import LoadError, error_at, line_of
-from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
+from simulator.scenarios.default_scenario import default_scenario
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.json_lines import line_of_field
 from simulator.scenarios.library import builtin_files
 
-DURATION_S = 10
 MAX_KEY_LENGTH = 80
 
 
@@ -32,15 +33,11 @@ def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str,
         if name in covered:
             continue
         try:
-            found[_free(name.replace("_", "-"), found)] = parse(_first(name, system))
+            found[_free(name.replace("_", "-"), found)] = default_scenario(system)
         except Mistake as problem:  # for example, a title that is too long
             file = files.modules(folder)[name]
             errors[name] = error_at(folder, file, line_of(file, problem.field), problem.sentence, module=name)
     return found, errors
-
-
-def _first(name: str, system: System) -> dict[str, object]:
-    return {"format": FORMAT, "system": name, "title": system.title, "text": system.summary, "duration_s": DURATION_S}
 
 
 def _free(key: str, found: Mapping[str, ScenarioDocument]) -> str:
@@ -50,10 +47,10 @@ def _free(key: str, found: Mapping[str, ScenarioDocument]) -> str:
 def _line(file: Path, problem: Mistake) -> int:
     """The line of a JSON file that a validation error refers to."""
     try:
-        json.loads(file.read_bytes())
+        content = file.read_bytes()
+        json.loads(content)
     except json.JSONDecodeError as failure:
         return failure.lineno
-    except UnicodeDecodeError:
+    except (ValueError, RecursionError):  # not text, a number with thousands of digits, or nested too deeply
         return 1
-    names = [part for part in problem.field.split(".") if not part.isdecimal()]
-    return line_of(file, names[-1]) if names else 1
+    return line_of_field(content.decode(json.detect_encoding(content), "replace"), problem.field)

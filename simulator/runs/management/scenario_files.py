@@ -30,12 +30,13 @@ def check_name(name: str, own_keys: Iterable[str] = ()) -> None:
 def document_in(name: str) -> dict[str, object]:
     """The run's document in the file `name`, or one around the Scenario in it."""
     from simulator.runs.custom_systems import folder
+    from simulator.runs.custom_systems.keys import custom_scenario
     from simulator.runs.runs.documents import FORMAT, check_document
     from simulator.scenarios.checked import loaded
     from simulator.scenarios.document import parse
 
-    if name in folder.scenarios():
-        return {"scenario": folder.scenarios()[name].document()}
+    if custom := custom_scenario(name):
+        return {"scenario": custom.document()}
     if file := builtin_files().get(name):
         return {"scenario": parse(file.read_bytes()).document()}
     check_name(name, folder.scenarios())
