@@ -32,6 +32,11 @@ def staging() -> Iterator[dict[str, Any]]:
         _staged.pop()
 
 
+def is_staging() -> bool:
+    """Whether the folder of custom systems is being imported."""
+    return bool(_staged)
+
+
 def target_registry(registry: dict[str, Entry]) -> dict[str, Entry]:
     """The dict in which to register now: the staging dict if there is one, otherwise `registry`."""
     return _staged[-1] if _staged else registry

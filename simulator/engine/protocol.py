@@ -3,34 +3,37 @@
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.faults import perform, specs
 from simulator.engine.checked_cluster import CheckedCluster
-from simulator.engine.checked_declarations import check_messages, check_watches, with_distinct_keys
+from simulator.engine.checked_declarations import check_messages, check_unchecked_nodes, check_watches, with_distinct_keys
 from simulator.engine.cluster import Cluster
 from simulator.engine.failure import located
 from simulator.engine.nemesis import Nemesis
 from simulator.engine.recording import Recording
-from simulator.engine import span
-from simulator.engine.system import system, system_named
+from simulator.engine import script_systems, span
+from simulator.engine.system import System, system_named
 from simulator.engine.telling import picture, wiring
 from simulator.engine.trace import Trace
 from simulator.engine.totals import MEASURES, summary, totals
 
 
-def actors(**facts):
+def actors(*, key=None, **keywords):
     """Register the decorated function cast(config) -> {node's id: its Node class} as a system of actors.
 
-    facts: see System; `actions` are the system's own, the faults are added here.
+    keywords: see System; `actions` are the system's own, the faults are added here. key: see script_systems.key_for.
     """
     def register(cast):
-        key = cast.__module__.removeprefix("simulator.systems.").split(".")[0]
+        facts = dict(keywords)
+        name = script_systems.key_for(cast, key, facts.get("title"))
 
         def build(config, seed: int, cut, inputs: dict, header: dict, keep: bool = True):
-            return Protocol(system_named(key), config, seed, cut, header, keep)
+            return Protocol(system_named(name), config, seed, cut, header, keep)
 
         build.__module__ = cast.__module__
         own = facts.pop("actions", ())
         facts["properties"] = with_distinct_keys(facts.get("properties", ()))
         every = specs(facts.get("points", {}), facts.get("joins", {}), own)
-        system(**{"estimate": _unknown, **facts, "measures": (*MEASURES, *facts.get("measures", ()))}, kernel="actors", cast=cast, actions=every)(build)
+        facts = {"estimate": _unknown, **facts, "measures": (*MEASURES, *facts.get("measures", ()))}
+        system = System(key=name, build=build, **facts, kernel="actors", cast=cast, actions=every)
+        script_systems.register(system, script_systems.Definition(name, cast, keywords), named=key is not None)
         return cast
 
     return register
@@ -56,6 +59,8 @@ class Protocol:
         if facts.check_nodes:
             check_messages(self.cluster)
             check_watches(self.cluster)
+        else:
+            check_unchecked_nodes(self.cluster)
         kinds = [kind for kind in self._specs if kind not in facts.refuses]
         self.nemesis = Nemesis(config.nemesis, seed, cut.duration_ns, kinds, tuple(facts.points))
         self.recording = Recording(self.cluster, cut)
