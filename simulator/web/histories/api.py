@@ -3,7 +3,6 @@
 import json
 from pathlib import Path
 
-from django.utils.translation import gettext
 from django.utils.translation import gettext_noop as N_
 from rest_framework.parsers import MultiPartParser
 from rest_framework.response import Response
@@ -17,6 +16,7 @@ from simulator.web.api.schema import operation
 from simulator.web.api.spooled import Spooled, SpooledJSON
 from simulator.web.api.throttles import Heavy
 from simulator.web.histories import shapes as history_shapes
+from simulator.web.histories.translation import translated_verdicts as told
 
 
 class Judge(Api):
@@ -68,19 +68,6 @@ class Verdicts(Api):
     @operation(N_("Checks a run's client history and returns a verdict for each consistency model."), history_shapes.VerdictsShape, 409, 413)
     def get(self, request, id):
         return Response(told(service.verdicts(lookup.run(id, self.who))))
-
-
-def told(judged: dict) -> dict:
-    """What the floor below found, in the language in force."""
-    rows = [{name: value for name, value in row.items() if name != "sentence"}
-            | {"title": row["title"].say(gettext), "said": row["sentence"].say(gettext)} for row in judged["verdicts"]]
-    return judged | {"verdicts": rows} | ({"isolation": [_anomaly(one) for one in judged["isolation"]]} if judged.get("isolation") else {})
-
-
-def _anomaly(one: dict) -> dict:
-    steps = [{name: value for name, value in step.items() if name != "sentence"} | {"said": step["sentence"].say(gettext)} for step in one["steps"]]
-    return {name: value for name, value in one.items() if name != "sentence"} | {
-        "title": one["title"].say(gettext), "said": one["sentence"].say(gettext), "steps": steps}
 
 
 def _text(history) -> str:

@@ -7,7 +7,7 @@ import json
 import zlib
 from base64 import b64encode
 from collections.abc import Iterable, Sequence
-from functools import cache
+from functools import cache, lru_cache
 from hashlib import sha256
 from pathlib import Path
 
@@ -25,7 +25,7 @@ from simulator.runs.jobs import web_jobs
 from simulator.runs.models import UNFINISHED, Comparison, Run
 from simulator.web import shown
 from simulator.web.browser_modules import bundle
-from simulator.web.histories.api import told as told_verdicts
+from simulator.web.histories.translation import translated_verdicts
 from simulator.web.sharing import display
 from simulator.web.system_modules import STAGES, system_entry, system_file
 
@@ -83,14 +83,16 @@ def page(subject: Run | Comparison, original: str = "") -> str:
     blocks = [service.bundle_of(lane, MAX_BLOCKS // len(lanes)) for lane in lanes]
     beats_ns = [beat["at_ns"] for beat in display.data(subject, lanes)["beats"]]
     analyses = [_explanations(lane, beats_ns) for lane in lanes], [_verdicts(lane) for lane in lanes]  # each in a job, which may fail
-    return web_jobs.call(_assemble, subject, lanes, original, [block.block for block in blocks], analyses)
+    return web_jobs.call(assemble, subject, lanes, original, [block.block for block in blocks], analyses)
 
 
-def _assemble(subject: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], analyses: Analyses) -> str:
+def assemble(subject: Run | Comparison, lanes: Sequence[Run], original: str, blocks: Sequence[bytes], analyses: Analyses,
+             at_ns: int = 0) -> str:
+    """The file for runs that need not be stored, with their traces (bundle.py). It plays from the start, or opens paused at `at_ns`."""
     system = lanes[0].document["system"]
     modules = _modules(system)
     languages = _in_languages(subject, lanes, original, "\n".join(modules.values()), analyses)
-    content = {"languages": languages, "made_in": shown.language(), "modules": modules}
+    content = {"languages": languages, "made_in": shown.language(), "modules": modules, **({"at_ns": at_ns} if at_ns else {})}
     packed = zlib.compress(json.dumps(content, ensure_ascii=False, separators=(",", ":")).encode(), 9)
     return _render(display.title_of(subject), system, packed, blocks)
 
@@ -105,7 +107,7 @@ def _in_languages(
             found[language] = {
                 "page_data": display.data(subject, lanes) | {"original": original or None},
                 "explanations": [{why["event"]: service.in_words(why) for why in of_lane} for of_lane in explanations],
-                "verdicts": [verdict and told_verdicts(verdict) for verdict in verdicts], "texts": _texts(sources)}
+                "verdicts": [verdict and translated_verdicts(verdict) for verdict in verdicts], "texts": _texts(sources)}
     return found
 
 
@@ -125,9 +127,19 @@ def _verdicts(lane: Run) -> JsonObject | None:
 
 def _texts(sources: str) -> JsonObject:
     """The active language's translations of the texts that occur in `sources`."""
+    return _texts_in(shown.language(), sources)
+
+
+@lru_cache(maxsize=8)
+def _texts_in(_language: str, sources: str) -> JsonObject:
     catalogue = json.loads(JSONCatalog(packages=["simulator.web"]).get(None).content)["catalog"]
+    words = set(sources.split())
+
+    def occurs(text: str) -> bool:
+        return words.issuperset(text.split()[1:-1]) and text in sources  # the first test saves most searches
+
     return {text: translated for text, translated in catalogue.items()
-            if text in sources or json.dumps(text, ensure_ascii=False)[1:-1] in sources}
+            if any(map(occurs, {text, json.dumps(text, ensure_ascii=False)[1:-1]}))}
 
 
 def _modules(system: str) -> dict[str, str]:

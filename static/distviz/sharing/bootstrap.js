@@ -1,7 +1,7 @@
 // The bootstrap script of a saved HTML file (simulator/web/sharing/html_file.py). It is a classic script, because modules have no URLs
 // yet. The page holds compressed, base64-encoded blocks. The first is JSON: {made_in, modules: {name: source}, languages: {code: data and
-// texts}}. The others are the traces, one per lane. This script creates blob URLs for the modules and an import map that resolves their
-// names.
+// texts}, at_ns if it opens paused at a moment}. The others are the traces, one per lane. This script creates blob URLs for the modules
+// and an import map that resolves their names.
 (function () {
     "use strict";
     const nonce = document.currentScript.nonce;
@@ -39,7 +39,7 @@
         document.documentElement.lang = language === "zh-hans" ? "zh-Hans" : language;
         installCatalogue(content.languages[language].texts);
         const urls = Object.entries(content.modules).map(([name, text]) => [name, URL.createObjectURL(new Blob([text], { type: "text/javascript" }))]);
-        globalThis.distvizFile = { ...content.languages[language], language, languages: Object.keys(content.languages), traces: traces.map((text) => () => inflated(text)) };
+        globalThis.distvizFile = { ...content.languages[language], language, at_ns: content.at_ns, languages: Object.keys(content.languages), traces: traces.map((text) => () => inflated(text)) };
         script({ type: "importmap", textContent: JSON.stringify({ imports: Object.fromEntries(urls) }) });
         script({ type: "module", src: Object.fromEntries(urls).opening });
     }

@@ -12,7 +12,7 @@ export function open(start, own) {
   const asked = new URLSearchParams(location.hash.slice(1));
   const { page_data: data } = file;
   const at_s = Number(asked.get("t") ?? NaN);
-  const t_ns = Number.isFinite(at_s) ? Math.max(0, Math.min(data.runs[0].duration_ns, Math.round(at_s * 1e9))) : null;
+  const t_ns = Number.isFinite(at_s) ? Math.max(0, Math.min(data.runs[0].duration_ns, Math.round(at_s * 1e9))) : (file.at_ns ?? null);
   const address = (at_ns, more) => {
     const lang = new URLSearchParams(location.hash.slice(1)).get("lang"); // read again: it may just have been changed, before the reload
     const params = new URLSearchParams({ ...(lang && { lang }), t: urlSeconds(at_ns), ...more });

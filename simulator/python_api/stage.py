@@ -1,0 +1,113 @@
+"""The playable stage of a run or a comparison as one HTML file, for a notebook's output or the browser.
+
+The lanes are simulated here. The page around them needs Django, so another process renders it (stage_process.py).
+"""
+
+import os
+import re
+import tempfile
+import webbrowser
+from collections.abc import Sequence
+from html import escape
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from simulator.python_api import stage_process
+from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.notebook_systems import export_systems
+from simulator.python_api.stage_request import Lane, Request
+from simulator.runs.custom_systems import folder
+
+if TYPE_CHECKING:
+    from simulator.python_api.scenarios import Scenario
+
+MAX_LANES = 4
+MAX_TRACE_BYTES = 200_000_000
+"""The limit for the traces before they are sampled. It bounds memory and time for a run that would not fit into a file anyway."""
+MAX_INLINE_BYTES = 4_000_000
+"""The limit for one output of a notebook."""
+
+FRAME = """<style>
+.distviz-stage {{ display: block; box-sizing: border-box; width: 100%; height: min(640px, 85vh); min-height: 420px; \
+border: 1px solid #8884; border-radius: 6px; }}
+[data-jp-theme-light="true"] .distviz-stage, .vscode-light .distviz-stage {{ color-scheme: light; }}
+[data-jp-theme-light="false"] .distviz-stage, .vscode-dark .distviz-stage {{ color-scheme: dark; }}
+</style>
+<div><iframe class="distviz-stage" title="{title}" sandbox="allow-scripts allow-downloads" allow="fullscreen; clipboard-write" \
+srcdoc="{page}">Trust this notebook, or run the cell again, to play the stage.</iframe></div>"""
+
+
+def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: int = 0, digests: Sequence[str] = ()) -> str:
+    """The self-contained HTML file of one run, or of a comparison of 2 to 4 lanes with their `labels`.
+
+    It plays from the start, or opens paused at `at_ns`. If `digests` of earlier runs are given, the lanes must reproduce them.
+    Raises DistvizError if they do not, or if the run is too long for a file.
+    """
+    if not 1 <= len(lanes) <= MAX_LANES:
+        raise DistvizError(f"A stage shows 1 to {MAX_LANES} lanes.", "lanes")
+    if labels and len(labels) != len(lanes):
+        raise DistvizError("labels must have one entry for each lane.", "labels")
+    first = lanes[0].document
+    if any((lane.document.system, lane.document.duration_ns) != (first.system, first.duration_ns) for lane in lanes):
+        raise DistvizError("The lanes of a stage must have the same system and duration.", "lanes")
+    loaded = folder.current()
+    systems = export_systems(first.system)
+    stage_process.start()  # it loads Django meanwhile
+    with user_errors():
+        played = [_play(lane, label, MAX_TRACE_BYTES // len(lanes)) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
+    if digests and [lane.summary["digest"] for lane in played] != list(digests):
+        raise DistvizError("The system's code has changed since this run. Simulate it again to see it on the stage.", "system")
+    return stage_process.render(Request(played, max(0, min(at_ns, first.duration_ns)), loaded and loaded.path, systems))
+
+
+def inline(html: str) -> str:
+    """`html` in an iframe for `_repr_html_`, or a short message if it is too large for a notebook."""
+    size = len(html.encode())
+    if size > MAX_INLINE_BYTES:
+        return (f"<p>The stage of this run takes {size / 1e6:.1f} MB, and the limit in a notebook is {MAX_INLINE_BYTES / 1e6:.0f} MB. "
+                "Call <code>open()</code> to play it in the browser, or reduce <code>duration_s</code>.</p>")
+    title = re.search(r"<title>(.*?)</title>", html, re.DOTALL)
+    return FRAME.format(title=title[1] if title else "distviz", page=escape(html))
+
+
+def open_in_browser(html: str, name: str) -> Path:
+    """Write `html` to a temporary file that only this user can read, open it in the default browser, and return its path."""
+    stem = re.sub(r"[^\w-]+", "-", name).strip("-")[:40] or "run"
+    descriptor, path = tempfile.mkstemp(prefix=f"distviz-{stem}-", suffix=".html")
+    with os.fdopen(descriptor, "w", encoding="utf-8") as file:
+        file.write(html)
+    webbrowser.open(Path(path).as_uri())
+    return Path(path)
+
+
+def _labels(lanes: Sequence["Scenario"]) -> list[str]:
+    return [f"Lane {number + 1}" for number in range(len(lanes))] if len(lanes) > 1 else [""]
+
+
+def _play(scenario: "Scenario", label: str, max_bytes: int) -> Lane:
+    from simulator.runs import codec
+    from simulator.scenarios import play
+
+    document = scenario.document
+    playing = play.prepare(document, scenario.seed, scenario.journal, scenario.recordings)
+    payloads, size = [], 0
+    for segment in playing.segments():
+        payloads.append(codec.pack(segment))
+        size += len(payloads[-1])
+        if size > max_bytes:
+            raise DistvizError("This run is too long for the stage. Reduce duration_s.", "duration_s")
+    checked = document.facts.kernel == "actors" and not document.facts.unjudged
+    return Lane(
+        document=document.document(), seed=scenario.seed, journal=[action.document() for action in scenario.journal], label=label,
+        plan=playing.plan, payloads=payloads, summary=playing.summary() | _provenance(scenario),
+        told=playing.told if checked else None, quorums=playing.quorums if checked else None)
+
+
+def _provenance(scenario: "Scenario") -> dict[str, object]:
+    """How the replayed log was read, without the fields that quote its lines: the file may be shared."""
+    for key in scenario.document.recordings():
+        from simulator.importers import logs
+
+        reading = logs.provenance(scenario.recordings[key])
+        return {"recording": {name: value for name, value in reading.items() if name not in logs.OF_LINES}}
+    return {}

@@ -1,0 +1,79 @@
+"""Builds the HTML file of a stage from unsaved models. Only the process of stage_process.py imports this module."""
+
+from hashlib import sha256
+from uuid import UUID
+
+from django.http import HttpResponseNotFound
+from django.urls import path
+
+from simulator.judges.consistency.history import of_rows
+from simulator.python_api.notebook_systems import import_systems
+from simulator.python_api.stage_request import JsonObject, Lane, Request
+from simulator.runs.advice.summary import advice_for
+from simulator.runs.course.live import EPOCH
+from simulator.runs.custom_systems import folder
+from simulator.runs.histories.verdicts import verdicts_on
+from simulator.runs.models import Comparison, Recording, Run, State
+from simulator.runs.owners.owned import Visibility
+from simulator.runs.runs import worker
+from simulator.runs.runs.bundle import bundle_payloads
+from simulator.runs.runs.explanation import explanations_of_unsaved
+from simulator.web.runs.beats import stage_beats
+from simulator.web.sharing import display, html_file
+
+urlpatterns = [
+    path("runs/<uuid:id>/", HttpResponseNotFound, name="run"),
+    path("compare/<uuid:id>/", HttpResponseNotFound, name="compare"),
+    path("systems/<str:key>/", HttpResponseNotFound, name="system"),
+]
+"""The page data has these URLs, which a file does not use. Loading the server's own would import every view."""
+
+
+def page(request: Request) -> str:
+    """The HTML of the file."""
+    if request.folder:
+        folder.refresh(request.folder)
+    import_systems(request.systems)
+    runs = [_run(lane, number) for number, lane in enumerate(request.lanes)]
+    comparison = _comparison(runs) if len(runs) > 1 else None
+    max_bytes = html_file.MAX_BLOCKS // len(runs)
+    blocks = [bundle_payloads(lane.payloads.copy, max_bytes).block for lane in request.lanes]
+    beats_ns = [int(str(beat["at_ns"])) for beat in stage_beats(runs, comparison, display.ANONYMOUS)]
+    explanations = [explanations_of_unsaved(run, beats_ns) for run in runs]
+    verdicts = [_verdicts(lane) for lane in request.lanes]
+    return html_file.assemble(comparison or runs[0], runs, "", blocks, (explanations, verdicts), request.at_ns)
+
+
+def _run(lane: Lane, number: int) -> Run:
+    """A finished run. Its id and date are fixed, so that executing a notebook again gives the same output."""
+    digest = str(lane.summary["digest"])
+    run = Run(
+        id=_id(digest, number), created=EPOCH, state=State.DONE, document=lane.document, seed=lane.seed, journal=lane.journal,
+        lane=number, lane_title=lane.label, engine_version=folder.engine_of(lane.document), digest=digest,
+        duration_ns=lane.plan.duration_ns, window_ns=lane.plan.window_ns, sample_ns=lane.plan.sample_ns,
+        segment_count=len(lane.payloads), progress_ns=lane.plan.duration_ns)
+    run.summary = lane.summary | worker.flagged(run, lane) | advice_for(run)  # type: ignore[arg-type]
+    _unredacted(run)
+    return run
+
+
+def _comparison(runs: list[Run]) -> Comparison:
+    document = next((run.document for run in runs if run.document.get("beats")), runs[0].document)
+    comparison = Comparison(id=_id(*(run.digest for run in runs)), created=EPOCH, title=document["title"], document=document)
+    for run in runs:
+        run.comparison = comparison
+    _unredacted(comparison)
+    return comparison
+
+
+def _unredacted(item: Run | Comparison) -> None:
+    """Fill the caches that redaction would query: no challenge grades the bug, and the recording is the user's own file."""
+    vars(item).update(secret=None, recordings_of=[Recording(visibility=Visibility.PUBLIC)])
+
+
+def _verdicts(lane: Lane) -> JsonObject | None:
+    return None if lane.told is None else verdicts_on(of_rows(lane.told))
+
+
+def _id(*parts: object) -> UUID:
+    return UUID(sha256(repr(parts).encode()).hexdigest()[:32])

@@ -1,0 +1,33 @@
+"""The data that the rendering process needs for one stage."""
+
+from dataclasses import dataclass
+from pathlib import Path
+
+from simulator.engine.simulation import Plan
+
+JsonObject = dict[str, object]
+
+
+@dataclass(frozen=True, slots=True)
+class Lane:
+    """A finished run. `payloads` are its segments (runs/codec.py). `told` is its client history, or None if no checker applies."""
+
+    document: JsonObject
+    seed: int
+    journal: list[JsonObject]
+    label: str
+    plan: Plan
+    payloads: list[bytes]
+    summary: JsonObject
+    told: list[JsonObject] | None
+    quorums: object
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """`folder` holds the caller's custom systems, and `systems` is the result of `export_systems`."""
+
+    lanes: list[Lane]
+    at_ns: int
+    folder: Path | None
+    systems: bytes
