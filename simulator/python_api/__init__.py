@@ -6,9 +6,9 @@ Each name is imported on first use, so that importing this package costs nothing
 from importlib import import_module
 
 _MODULES = {
-    "errors": ("DistvizError",),
+    "errors": ("DistvizError", "InvariantViolation"),
     "tables": ("Table",),
-    "scenarios": ("Scenario", "load_scenario", "list_scenarios"),
+    "scenarios": ("Scenario", "load_scenario", "load_systems", "list_scenarios"),
     "runs": ("Run", "Violation", "simulate"),
     "comparisons": ("Comparison", "compare"),
     "experiments": ("Experiment", "experiment"),

@@ -11,7 +11,7 @@ if TYPE_CHECKING:
     import polars
 
 SHOWN_ROWS = 30
-SHOWN_CHARACTERS = 120
+SHOWN_CHARACTERS = 300
 _SCALARS = (str, int, float, bool)
 
 

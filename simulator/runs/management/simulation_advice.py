@@ -1,16 +1,18 @@
 """What `simulate` reports besides the summary: warnings, the prediction, the measured error, directives and lines to change."""
 
+from __future__ import annotations
+
 from collections.abc import Iterator
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
-from simulator.importers import logs, proxies
-from simulator.importers.proxies.scenario import config_of
-from simulator.runs.advice.warnings import change_warnings, scenario_warnings
 from simulator.runs.management.simulation_inputs import LOAD_BALANCER, Inputs
-from simulator.scenarios import validation
-from simulator.scenarios.recordings.prediction import Prediction, predict
 from simulator.scenarios.trace_calibration import calibration_report
-from simulator.systems.load_balancer.config import Config
+
+if TYPE_CHECKING:  # only a load balancer's advice needs these, and they load NumPy and two systems
+    from simulator.importers import logs, proxies
+    from simulator.scenarios.recordings.prediction import Prediction
+    from simulator.systems.load_balancer.config import Config
 
 REFUSED_SHOWN = 3
 UNUSED_LOG = ("The log was not replayed, because the scenario has its own traffic. To replay it, omit SCENARIO or add "
@@ -64,9 +66,9 @@ def advice_for(inputs: Inputs) -> Advice:
     """The advice for a run. A prediction describes the scenario, so an exported run with further actions has none."""
     document = inputs.document
     replayed = [inputs.recordings[key] for key in document.recordings() if key in inputs.recordings]
-    warnings = [warning for log in replayed for warning in _log_warnings(log)]
+    warnings = [warning for log in replayed for warning in log_warnings(log)]
     if inputs.log and inputs.log.key not in document.recordings():
-        warnings += [UNUSED_LOG.format(key=inputs.log.key), *_log_warnings(inputs.log)]
+        warnings += [UNUSED_LOG.format(key=inputs.log.key), *log_warnings(inputs.log)]
     calibration = next((str(log.calibration.document(str)["sentence"]) for log in replayed if log.calibration), None)
     if document.system != LOAD_BALANCER:
         traces = calibration_report(document.document(), str) if document.calibration else None
@@ -74,6 +76,16 @@ def advice_for(inputs: Inputs) -> Advice:
             calibration = str(traces["sentence"])
             warnings += [calibration] * (not traces["trusted"])
         return Advice(warnings, calibration, None, None, None, None, [], traces=traces)
+    return _load_balancer_advice(inputs, replayed, warnings, calibration)
+
+
+def _load_balancer_advice(inputs: Inputs, replayed: list[logs.Recording], warnings: list[str], calibration: str | None) -> Advice:
+    from simulator.importers import proxies
+    from simulator.importers.proxies.scenario import config_of
+    from simulator.runs.advice.warnings import change_warnings, scenario_warnings
+    from simulator.scenarios.recordings.prediction import predict
+
+    document = inputs.document
     prediction = predict(document, inputs.recordings, seed=inputs.seed) if replayed and not inputs.journal else None
     report, changes = proxies.report_of(document, str), proxies.lines_to_change(document, document.config, inputs.setup)
     sections = [_report_section(report)] if report else []
@@ -116,7 +128,8 @@ def _setup(config: Config) -> str:
     return f"strategy {config.strategy.name}; servers in total: {sum(group.count for group in config.servers)} ({groups})"
 
 
-def _log_warnings(log: logs.Recording) -> Iterator[str]:
+def log_warnings(log: logs.Recording) -> Iterator[str]:
+    """The reasons to distrust a replay of `log`."""
     if log.calibration and not (verdict := log.calibration.document(str))["trusted"]:
         yield str(verdict["sentence"])
     if log.refused_total:
@@ -126,12 +139,16 @@ def _log_warnings(log: logs.Recording) -> Iterator[str]:
 
 
 def _report_section(report: proxies.Report[str]) -> str:
+    from simulator.importers.proxies import report_text
+
     upstream = f", {report['upstream']}" if report["upstream"] else ""
-    return "\n".join([f"Directives ({report['product_name']}{upstream}), by line; a dash marks a default:", *proxies.report_text(report)])
+    return "\n".join([f"Directives ({report['product_name']}{upstream}), by line; a dash marks a default:", *report_text(report)])
 
 
 def _validation(product: str) -> dict[str, object]:
-    measured = validation.measured_error(product)
+    from simulator.scenarios.validation import measured_error
+
+    measured = measured_error(product)
     return measured.document() if measured else {"key": product, "sentence": NOT_VALIDATED}
 
 

@@ -1,17 +1,18 @@
 """Builds what `simulate` runs from its files and options, in this order: scenario, preset, proxy configuration, --set, --servers."""
 
+from __future__ import annotations
+
 import re
 import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from io import BytesIO
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from django.core.management.base import CommandError
 
 from simulator.engine.action import Action
-from simulator.importers import logs, proxies
-from simulator.runs.management.proxy_terms import resized, strategy_for, with_directives
 from simulator.runs.management.scenario_files import document_in
 from simulator.runs.management.wrong_files import explain_failure, reject_other_kind
 from simulator.runs.overrides import overridden
@@ -19,6 +20,9 @@ from simulator.runs.runs.documents import checked_journal, recordings_in
 from simulator.scenarios.checked import loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.slo_text import parse_slo
+
+if TYPE_CHECKING:  # the importers load NumPy and two systems, so they are imported only for the options that need them
+    from simulator.importers import logs, proxies
 
 LOAD_BALANCER = "load_balancer"
 
@@ -63,36 +67,67 @@ class Inputs:
 def read_inputs(options: Options) -> Inputs:
     """Read every file that `options` names. Raises CommandError or Mistake with one sentence for the user."""
     _check(options)
-    setup = _proxy_setup(options.proxy_config, options.upstream) if options.proxy_config else None
-    log = _log(options.recording, options, setup) if options.recording else None
-    exported: dict[str, object] = {}
-    document = None
-    if options.scenario is not None:
-        exported, document = _scenario(options.scenario)
-    elif log:
-        document = parse(logs.replay(log, None if log.fitted and log.fitted.servers else options.today))
-    recordings = recordings_in(exported) | ({log.key: log} if log else {})
+    setup = read_proxy_setup(options.proxy_config, options.upstream) if options.proxy_config else None
+    log = read_log(options.recording, options, setup) if options.recording else None
+    return combined(options, None if options.scenario is None else named_inputs(options.scenario), log, setup)
+
+
+def combined(options: Options, base: Inputs | None, log: logs.Recording | None, setup: proxies.ProxySetup | None) -> Inputs:
+    """`base` with the log, the proxy's setup and the changes in `options` applied. The files that `options` names are not read."""
+    document = base.document if base else None
+    if log and document is None:
+        from simulator.importers.logs import replay
+
+        document = parse(replay(log, None if log.fitted and log.fitted.servers else options.today))
+    recordings = dict(base.recordings if base else {}) | ({log.key: log} if log else {})
     if document and log:
         document = _replaying(document, log.key)
     if options.preset:
         document = _with_preset(document or parse({"format": FORMAT, "system": LOAD_BALANCER}), options.preset)
     if setup:
+        from simulator.importers.proxies import apply
+
         replayed = [recordings[key] for key in document.recordings() if key in recordings] if document else []
-        document = parse(dict(proxies.apply(setup, document.document() if document else None, next(iter(replayed), None))))
+        document = parse(dict(apply(setup, document.document() if document else None, next(iter(replayed), None))))
     if document is None:
         raise CommandError("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
+    before = base or Inputs(document)
+    log, setup = log or before.log, setup or before.setup
     counted = {found[1] for pair in options.pairs if (found := re.match(r"(?:config\.)?servers\.([0-9]+)\.count=", pair))}
     one_group = bool(log or setup) and 0 < len(counted) < len(document.config.get("servers", ()))
-    document = overridden(document, with_directives(options.pairs) if document.system == LOAD_BALANCER else options.pairs)
-    if options.servers is not None:
-        document = resized(document, options.servers)
+    changed = bool(options.pairs or options.servers is not None)
+    document = _overridden(document, options) if changed else document
     if options.objective is not None:
         document = parse(document.document() | {"objective": parse_slo(options.objective, "--objective")})
-    journal, seed = exported.get("journal"), exported.get("seed") if options.seed is None else options.seed
+    actions = checked_journal(document, [action.document() for action in before.journal])
+    return Inputs(document, recordings, actions, before.seed if options.seed is None else options.seed, log, setup,
+                  options.preset or before.preset, changed or before.overridden, one_group or before.one_group)
+
+
+def named_inputs(name: str) -> Inputs:
+    """The scenario or exported run with this key or file name."""
+    with explain_failure(name, "scenario"):
+        return inputs_of(document_in(name))
+
+
+def inputs_of(exported: dict[str, object]) -> Inputs:
+    """The inputs in a run's document, of which only `scenario` is required."""
+    scenario, journal, seed = (exported.get(name) for name in ("scenario", "journal", "seed"))
+    assert isinstance(scenario, dict)
+    document = parse(scenario)
     if not isinstance(seed, int | None):
         raise CommandError("seed must be an integer.")
-    actions = checked_journal(document, journal if isinstance(journal, list) else [])
-    return Inputs(document, recordings, actions, seed, log, setup, options.preset, bool(options.pairs or options.servers), one_group)
+    return Inputs(document, recordings_in(exported), checked_journal(document, journal if isinstance(journal, list) else []), seed)
+
+
+def _overridden(document: ScenarioDocument, options: Options) -> ScenarioDocument:
+    """Apply --set and --servers, which for a load balancer also take a proxy's terms."""
+    if options.servers is None and not (options.pairs and document.system == LOAD_BALANCER):
+        return overridden(document, options.pairs)
+    from simulator.runs.management.proxy_terms import resized, with_directives
+
+    document = overridden(document, with_directives(options.pairs) if document.system == LOAD_BALANCER else options.pairs)
+    return document if options.servers is None else resized(document, options.servers)
 
 
 def _check(options: Options) -> None:
@@ -106,8 +141,10 @@ def _check(options: Options) -> None:
         raise CommandError("Only one of SCENARIO and --proxy-config can be read from standard input.")
 
 
-def _proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
+def read_proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
     """`include` directives are followed from the file's folder: on the command line, the disk is the user's own."""
+    from simulator.importers import proxies
+
     if name == "-":
         return proxies.read(BytesIO(sys.stdin.buffer.read(proxies.MAX_BYTES + 1)), "stdin", upstream)
     path = Path(name)
@@ -115,7 +152,11 @@ def _proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
         return proxies.read(BytesIO(file.read(proxies.MAX_BYTES + 1)), path.name, upstream, include_root=path.absolute().parent)
 
 
-def _log(name: str, options: Options, setup: proxies.ProxySetup | None) -> logs.Recording:
+def read_log(name: str, options: Options, setup: proxies.ProxySetup | None) -> logs.Recording:
+    """The log in the file `name`. `options` and `setup` describe the servers that wrote it."""
+    from simulator.importers import logs
+    from simulator.runs.management.proxy_terms import strategy_for
+
     current = setup.current() if setup else logs.CurrentSetup()
     directive = strategy_for(options.today_strategy or "")
     current = replace(current, servers=options.today or current.servers,
@@ -126,14 +167,6 @@ def _log(name: str, options: Options, setup: proxies.ProxySetup | None) -> logs.
         reject_other_kind(name, "log")
     with open(name, "rb") as file, explain_failure(name, "log"):
         return logs.read(file, Path(name).name, mapping, servers=options.today, current=current)
-
-
-def _scenario(name: str) -> tuple[dict[str, object], ScenarioDocument]:
-    with explain_failure(name, "scenario"):
-        exported = document_in(name)
-        scenario = exported["scenario"]
-        assert isinstance(scenario, dict)
-        return exported, parse(scenario)
 
 
 def _replaying(document: ScenarioDocument, key: str) -> ScenarioDocument:

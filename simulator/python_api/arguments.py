@@ -1,0 +1,67 @@
+"""Converts the API's Python arguments to the JSON values that scenarios hold."""
+
+import json
+from collections.abc import Mapping, Sequence
+from math import isfinite
+from numbers import Integral, Real
+from typing import TypeAlias
+
+from simulator.engine.clock import ns_from_s
+from simulator.python_api.errors import DistvizError
+
+Options: TypeAlias = Mapping[str, object]
+"""Values by dotted path."""
+ActionLike: TypeAlias = Sequence[object] | Mapping[str, object]
+"""(seconds, kind, target, params), of which the last two are optional, or an action as in a scenario file."""
+
+
+def as_json(value: object, name: str) -> str:
+    """`value` as JSON text. NumPy's scalars and arrays count as numbers and lists."""
+    def plain(inner: object) -> object:
+        if isinstance(inner, Mapping):
+            return dict(inner)
+        if isinstance(inner, range):
+            return list(inner)
+        if to_list := getattr(inner, "tolist", None):
+            return to_list()
+        raise DistvizError(f"{name} contains a value of type {type(inner).__name__}. Use numbers, strings, lists and dictionaries.", name)
+
+    try:
+        return json.dumps(value, default=plain)
+    except TypeError:
+        raise DistvizError(f"{name} has a key that is not a string.", name) from None
+
+
+def as_pairs(options: Options | None) -> list[str]:
+    """`options` as the KEY=VALUE of the command line."""
+    if options is None:
+        return []
+    if not isinstance(options, Mapping) or not all(isinstance(key, str) and key and "=" not in key for key in options):
+        raise DistvizError('options must map dotted paths to values, such as {"arrivals.rate_per_s": 200}.', "options")
+    return [f"{key}={_text(value, key)}" for key, value in options.items()]
+
+
+def action_document(action: ActionLike, number: int) -> Mapping[str, object]:
+    """An action as in a scenario file. The scenario's parser validates it further."""
+    if isinstance(action, Mapping):
+        return action
+    if isinstance(action, tuple | list) and 2 <= len(action) <= 4:
+        at_s = action[0]
+        if isinstance(at_s, Real) and not isinstance(at_s, bool) and isfinite(at_s):
+            return {"at_ns": ns_from_s(float(at_s)), **dict(zip(("kind", "target", "params"), action[1:], strict=False))}
+    raise DistvizError('actions must be a list of (seconds, kind, target), such as [(2.5, "crash", "server-0")].', f"actions.{number}")
+
+
+def as_int(value: int) -> int:
+    """A NumPy integer as an int. Anything else is left for the caller to validate."""
+    return int(value) if isinstance(value, Integral) and not isinstance(value, bool) else value
+
+
+def _text(value: object, key: str) -> str:
+    """A plain string stays unquoted, which is how a proxy's directive is recognised."""
+    if isinstance(value, str):
+        try:
+            json.loads(value)
+        except ValueError:
+            return value
+    return as_json(value, key)

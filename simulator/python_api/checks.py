@@ -1,0 +1,161 @@
+"""`check`: a client history against consistency models, isolation levels or delivery guarantees."""
+
+import json
+import os
+from collections.abc import Iterable, Mapping, Sequence
+from difflib import get_close_matches
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeAlias, cast
+
+from simulator.judges.consistency.history import of_rows
+from simulator.judges.consistency.objects.kind import KINDS, recognised
+from simulator.judges.consistency.verdict import MODELS, NO, UNKNOWN, YES
+from simulator.judges.delivery.judging import GUARANTEES
+from simulator.python_api import display
+from simulator.python_api.arguments import as_json
+from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
+from simulator.python_api.runs import Run
+from simulator.python_api.tables import Table
+from simulator.runs.histories import files, verdicts
+from simulator.runs.histories.isolation import LEVELS
+from simulator.runs.histories.uploads import Hints, UploadedHistory, histories
+
+if TYPE_CHECKING:
+    from types import EllipsisType
+
+Row = dict[str, object]
+HistorySource: TypeAlias = Run | str | os.PathLike[str] | Iterable[Mapping[str, object]]
+ALL_MODELS = (*MODELS, *LEVELS, *GUARANTEES)
+MAX_ARCHIVE_BYTES = 1024**3
+RESULTS = {YES: "holds", NO: "violated", UNKNOWN: "unknown"}
+
+
+class Check:
+    """The verdicts on one or several histories. `summary` has one entry per history, as `distviz judge --json` prints it."""
+
+    def __init__(self, answers: Sequence[Row]) -> None:
+        self._operations = [cast(list[Row], answer["operations"]) for answer in answers]
+        self.summary: list[Row] = json.loads(json.dumps([answer | {"operations": len(rows)}
+                                                         for answer, rows in zip(answers, self._operations, strict=True)]))
+
+    @property
+    def ok(self) -> bool:
+        """Whether every checked model holds. False also if one is undecided."""
+        return all(answer["verdict"] == YES for answer in self.summary)
+
+    @property
+    def verdict(self) -> str:
+        """The models that are violated, undecided and hold. Over several histories, the worst result counts."""
+        results = {NO: "Violated", UNKNOWN: "Undecided", YES: "Holds"}
+        worst = {str(row["model"]): result for result in reversed(results) for _, row in self._rows() if row["verdict"] == result}
+        models = dict.fromkeys(str(row["model"]) for _, row in self._rows())
+        groups = ((word, [model for model in models if worst.get(model) == result]) for result, word in results.items())
+        return " ".join(f"{word}: {', '.join(group)}." for word, group in groups if group) or "No requested model applies to this history."
+
+    @property
+    def table(self) -> Table:
+        """One row per model: its result ("holds", "violated" or "unknown") and the reason. Several histories add a column."""
+        return Table.from_rows((self._named(number) | {"model": row["model"], "result": RESULTS[str(row["verdict"])],
+                                                        "reason": row["sentence"]} for number, row in self._rows()))
+
+    @property
+    def operations(self) -> Table:
+        """The operations that were checked."""
+        return Table.from_rows(self._named(number) | row for number, rows in enumerate(self._operations) for row in rows)
+
+    def holds(self, model: str) -> bool | None:
+        """Whether `model` holds in every history, or None if it is undecided."""
+        results = {row["verdict"] for _, row in self._rows() if row["model"] == model}
+        if not results:
+            checked = dict.fromkeys(str(row["model"]) for _, row in self._rows())
+            raise DistvizError(f"{model} was not checked. The checked models are: {', '.join(checked) or 'none'}.")
+        return False if NO in results else None if UNKNOWN in results else True
+
+    def counterexample(self, model: str | None = None) -> Table:
+        """The operations that violate `model`, by default the first violated one. Empty if there are none."""
+        if model is not None:
+            self.holds(model)
+        for number, row in self._rows():
+            if row["verdict"] == NO and model in (None, row["model"]):
+                ids = set(cast(list[int], row["conflict"] or []))
+                return Table.from_rows(self._named(number) | operation for operation in self._operations[number] if operation["id"] in ids)
+        return Table({})
+
+    def assert_ok(self) -> None:
+        """Raise InvariantViolation, an AssertionError, unless `ok`."""
+        __tracebackhide__ = True
+        if not self.ok:
+            raise InvariantViolation(repr(self))
+
+    def __bool__(self) -> bool:
+        raise TypeError("A Check is neither true nor false: use .ok or .assert_ok().")
+
+    def __repr__(self) -> str:
+        return display.as_text(self.verdict, self._details())
+
+    def _repr_html_(self) -> str:
+        return display.as_html(self.verdict, self._details())
+
+    def _details(self) -> list[str | Table]:
+        guessed = [f"Inferred initial value: {json.dumps(answer['initial'])}." for answer in self.summary[:1] if answer["guessed"]]
+        reasons = [f"{row['model']}: {row['reason']}" for row in self.table if row["result"] != RESULTS[YES]]
+        example = self.counterexample()
+        details: list[str | Table] = [*guessed, *reasons[:len(ALL_MODELS)]]
+        return [*details, "Counterexample:", example] if example else details
+
+    def _rows(self) -> list[tuple[int, Row]]:
+        return [(number, row) for number, answer in enumerate(self.summary) for row in cast(list[Row], answer["verdicts"])]
+
+    def _named(self, number: int) -> Row:
+        return {"history": self.summary[number]["name"] or str(number)} if len(self.summary) > 1 else {}
+
+
+def check(history: HistorySource, models: str | Sequence[str] = (), *, initial: "object | EllipsisType" = ...,
+          data_type: str | None = None) -> Check:
+    """Check a history against `models`, by default against all that apply to it.
+
+    history: a `Run`; a file, archive or folder in one of Jepsen's formats; or its entries as dictionaries.
+    initial: the value before the first write. By default None, unless only one other value is consistent with the history.
+    data_type: what the operations act on, if their names are ambiguous.
+    """
+    wanted = [models] if isinstance(models, str) else list(models)
+    for model in wanted:
+        require_choice("model", model, ALL_MODELS)
+    if data_type is not None:
+        require_choice("data_type", data_type, KINDS)
+    hints = Hints(None if initial is ... else (json.loads(as_json(initial, "initial")),), data_type)
+    with user_errors():
+        found = [_of_run(history)] if isinstance(history, Run) and hints == Hints() else histories(_texts(history), hints)
+        return Check([verdicts.shown(one) | verdicts.judgement(one, wanted) for one in found])
+
+
+def require_choice(name: str, value: object, choices: Sequence[str]) -> None:
+    """Raise DistvizError, with the closest choice, unless `value` is one of `choices`."""
+    if value not in choices:
+        hint = "".join(f" Did you mean {close}?" for close in get_close_matches(str(value), choices, 1))
+        raise DistvizError(f"{name} must be one of: {', '.join(choices)}.{hint}", name)
+
+
+def _of_run(run: Run) -> UploadedHistory:
+    history = of_rows(_operations(run))
+    transactional = any(operation.f == "txn" for operation in history.operations)
+    return UploadedHistory("", history, transactional=transactional, kind=recognised(history.operations))
+
+
+def _operations(run: Run) -> list[Row]:
+    facts = run.scenario.document.facts
+    if facts.unjudged or "operations" not in run.table_names:
+        raise DistvizError(facts.unjudged or "This run has no client history: it records requests, not read and write operations.")
+    if not run.operations:
+        raise DistvizError("This run has no client operations to check.")
+    return run.operations.rows
+
+
+def _texts(history: HistorySource) -> list[files.Text]:
+    if isinstance(history, str | os.PathLike):
+        path = Path(history).expanduser()
+        return files.of_folder(path) if path.is_dir() else files.texts(path.read_bytes(), MAX_ARCHIVE_BYTES)
+    entries = _operations(history) if isinstance(history, Run) else list(history) if isinstance(history, Iterable) else None
+    if entries is None or not all(isinstance(entry, Mapping) for entry in entries):
+        raise DistvizError("history must be a Run, a path, or a list of dictionaries with type, process, f and value.", "history")
+    return [files.Text("", "\n".join(as_json(entry, "history") for entry in entries))]

@@ -1,0 +1,157 @@
+"""`compare`: several strategies or option sets on the same traffic."""
+
+import os
+from collections.abc import Iterable, Mapping, Sequence
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, cast
+
+from simulator.python_api import display
+from simulator.python_api.arguments import ActionLike, Options
+from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.runs import Run, simulate
+from simulator.python_api.scenarios import Scenario, Source, load_scenario
+from simulator.python_api.tables import Table
+
+if TYPE_CHECKING:
+    from simulator.python_api.pool import Progress
+
+MAX_LANES_ON_STAGE = 4
+P99 = "latency_ms.p99"
+
+
+class Comparison:
+    """Runs with the same seed, traffic and actions. `comparison["label"]` is one of them. In Jupyter it displays the stage."""
+
+    def __init__(self, runs: Mapping[str, Run]) -> None:
+        self.runs = dict(runs)
+
+    @property
+    def summary(self) -> dict[str, dict[str, object]]:
+        """The summary of each run, by label."""
+        return {label: run.summary for label, run in self.runs.items()}
+
+    @cached_property
+    def table(self) -> Table:
+        """One row per lane, with its label and `Run.metrics` by key. An overloaded lane has no latencies."""
+        return Table.from_rows({"lane": label, **_figures(run)} for label, run in self.runs.items())
+
+    @cached_property
+    def metrics(self) -> Table:
+        """The same figures with one row per metric and one column per lane."""
+        rows = {row["key"]: row for run in self.runs.values() for row in run.metrics}
+        columns = {"metric": [row["title"] for row in rows.values()], "unit": [row["unit"] for row in rows.values()]}
+        return Table(columns | {f"{label} " if label in columns else label: [figures.get(str(key)) for key in rows]
+                                for label, figures in zip(self.runs, map(_figures, self.runs.values()), strict=True)})
+
+    @property
+    def verdict(self) -> str:
+        """The lanes that violate an invariant or do not sustain the load, and the lowest p99 latency among the others."""
+        violating = [label for label, run in self.runs.items() if run.violations]
+        failing = [label for label, run in self.runs.items() if run.summary.get("served") is False]
+        groups = {"Invariant violated": violating, "Load not sustained": failing}
+        sentences = [f"{what}: {', '.join(labels)}." for what, labels in groups.items() if labels]
+        others = {label: _figures(run).get(P99) for label, run in self.runs.items() if label not in violating + failing}
+        ranked = sorted(((label, p99) for label, p99 in others.items() if p99 is not None), key=lambda lane: lane[1])
+        shown = [(label, display.milliseconds(p99)) for label, p99 in ranked]
+        if len(shown) == 1:
+            sentences.append(f"{shown[0][0]} has a p99 latency of {shown[0][1]}.")
+        elif shown and shown[0][1] == shown[-1][1]:
+            sentences.append(f"The p99 latency is {shown[0][1]} for {', '.join(label for label, _ in shown)}.")
+        elif shown:
+            best = ", ".join(label for label, p99 in shown if p99 == shown[0][1])
+            sentences.append(f"Lowest p99 latency: {best}, with {shown[0][1]} against {shown[-1][1]} for {shown[-1][0]}.")
+        return " ".join(sentences) or "No invariant violated in any lane."
+
+    @property
+    def warnings(self) -> list[str]:
+        """The warnings of all lanes. One that concerns only some of them names those."""
+        lanes = {warning: [label for label, run in self.runs.items() if warning in run.warnings]
+                 for run in self.runs.values() for warning in run.warnings}
+        return [warning if len(labels) == len(self.runs) else f"{', '.join(labels)}: {warning}" for warning, labels in lanes.items()]
+
+    def html(self) -> str:
+        """The lanes side by side, as one HTML page that plays offline."""
+        from simulator.python_api.stage import stage_html
+
+        if len(self.runs) > MAX_LANES_ON_STAGE:
+            raise DistvizError(f"The stage shows at most {MAX_LANES_ON_STAGE} lanes, and this comparison has {len(self.runs)}.")
+        with user_errors():
+            return stage_html([load_scenario(run.scenario) for run in self.runs.values()], list(self.runs))
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Write `html()` to a file."""
+        display.save_page(self.html, path)
+
+    def open(self) -> Path:
+        """Show the stage in the browser, and return the temporary file."""
+        from simulator.python_api.stage import open_in_browser
+
+        return open_in_browser(self.html(), "comparison")
+
+    def __getitem__(self, label: str) -> Run:
+        if label not in self.runs:
+            raise KeyError(f"There is no lane {label}. The lanes are: {', '.join(self.runs)}.")
+        return self.runs[label]
+
+    def __repr__(self) -> str:
+        return display.as_text(self.verdict, self._details())
+
+    def _repr_html_(self) -> str:
+        return display.as_html(self.verdict, self._details()) + display.inline_stage(self.html)
+
+    def _details(self) -> list[str | Table]:
+        return [*(f"Warning: {warning}" for warning in self.warnings), self.metrics]
+
+
+def compare(scenario: Source, lanes: Sequence[str] | Mapping[str, Options] | None = None, *, options: Options | None = None,
+            seed: int | None = None, actions: Iterable[ActionLike] = (), objective: str | None = None,
+            progress: "Progress | None" = None) -> Comparison:
+    """Run two or more variants of a scenario with one seed. To learn whether a difference is significant, use `experiment`.
+
+    lanes: names of load-balancing strategies, or options by label. By default, the lanes that the scenario suggests.
+    The other arguments apply to all lanes, as in `load_scenario`.
+    """
+    suggested = load_scenario(scenario)
+    base = load_scenario(suggested, options, seed=seed, actions=actions, objective=objective)
+    variants = {label: _lane(base, label, changes) for label, changes in _lanes(suggested, lanes).items()}
+    total_ns = sum(variant.document.duration_ns for variant in variants.values())
+    runs: dict[str, Run] = {}
+
+    def report(done_ns: int, _total_ns: int) -> None:
+        cast("Progress", progress)(sum(run.scenario.document.duration_ns for run in runs.values()) + done_ns, total_ns)
+
+    for label, variant in variants.items():
+        runs[label] = simulate(variant, progress=report if progress else None)
+    return Comparison(runs)
+
+
+def _lanes(scenario: Scenario, lanes: Sequence[str] | Mapping[str, Options] | None) -> dict[str, Options]:
+    if lanes is None:
+        found = {lane["title"]: lane["config"] for lane in scenario.document.lanes("en")}
+        if not found:
+            raise DistvizError("This scenario suggests no lanes, so specify the strategies or options to compare.", "lanes")
+    elif isinstance(lanes, Mapping):
+        found = {str(label): changes for label, changes in lanes.items()}
+    elif isinstance(lanes, list | tuple) and all(isinstance(name, str) for name in lanes) and "strategy" in scenario.document.config:
+        found = {name: {"strategy.name": name} for name in lanes}
+    else:
+        raise DistvizError('lanes must be a list of load-balancing strategies, or options by label, such as {"three": {"clients": 3}}.',
+                           "lanes")
+    if len(found) < 2:
+        raise DistvizError("A comparison needs at least two different lanes.", "lanes")
+    return found
+
+
+def _lane(base: Scenario, label: str, changes: Options) -> Scenario:
+    try:
+        lane = load_scenario(base, changes)
+    except DistvizError as error:
+        raise DistvizError(f"Lane {label}: {error}", error.field) from None
+    if lane.seed != base.seed:
+        raise DistvizError(f"Lane {label}: all lanes share one seed. To vary the seed, run an experiment.", "seed")
+    return lane
+
+
+def _figures(run: Run) -> dict[str, float | None]:
+    return {str(row["key"]): cast(float | None, row["value"]) for row in run.metrics}

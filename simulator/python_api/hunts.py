@@ -1,0 +1,159 @@
+"""`hunt`, and the `Hunt` that it returns."""
+
+import json
+from collections.abc import Iterable
+from dataclasses import replace
+from functools import cached_property
+from typing import cast
+
+from simulator.judges.consistency.verdict import MODELS
+from simulator.python_api import display
+from simulator.python_api.arguments import ActionLike, Options, as_int
+from simulator.python_api.checks import require_choice
+from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
+from simulator.python_api.hunt_search import Shrinking, Tally, search_seeds, shrink
+from simulator.python_api.pool import Progress
+from simulator.python_api.runs import Run, Violation, simulate
+from simulator.python_api.scenarios import Scenario, Source, load_scenario
+from simulator.python_api.tables import Table
+from simulator.scenarios.hunts import minimization, search
+from simulator.scenarios.hunts.rejection import check_model
+
+__all__ = ["Hunt", "hunt", "search_seeds"]
+
+Row = dict[str, object]
+
+
+class Hunt:
+    """The result of a fault-injection search. `summary` is what `distviz hunt --json` prints, and `scenario` has the nemesis on."""
+
+    def __init__(self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None) -> None:
+        self.scenario = scenario
+        self.seeds, self.violations = cast(int, tally["done"]), cast(int, tally["violations"])
+        self.rate, self.interval = self.violations / self.seeds, search.interval(self.violations, self.seeds)
+        self.summary: Row = json.loads(json.dumps(
+            tally | {"model": model, "rate": self.rate, "interval": self.interval, "shrunk": shrinking}))
+        self._model = model
+        self._shrinking = shrinking if shrinking and shrinking["breach"] else None
+
+    @property
+    def ok(self) -> bool:
+        """Whether no seed had a violation. That does not prove the system correct."""
+        return not self.violations
+
+    @property
+    def verdict(self) -> str:
+        """The result in one sentence."""
+        seeds = display.counted(self.seeds, "seed")
+        if self.ok:
+            return f"No violation of {self._model} in {seeds}." if self._model else f"No invariant violated in {seeds}."
+        return f"{f'Model {self._model}' if self._model else 'Invariant'} violated in {self.violations:,} of {seeds}."
+
+    @property
+    def violation(self) -> Violation | None:
+        """The violation that is earliest in simulated time."""
+        earliest = cast(list[Row], self.summary["earliest"])
+        return Violation.of(earliest[0], cast(int, earliest[0]["seed"])) if earliest else None
+
+    @property
+    def failing_seed(self) -> int | None:
+        """The seed of `violation`."""
+        return self.violation.seed if self.violation else None
+
+    @property
+    def schedule(self) -> Table:
+        """The minimal fault schedule: without any one of its actions, the violation does not occur."""
+        actions = cast(list[Row], self._shrinking["actions"]) if self._shrinking else []
+        return Table.from_rows(({"at_s": cast(int, action["at_ns"]) / 1e9} | {name: action[name] for name in ("kind", "target", "params")}
+                                for action in actions), ("at_s", "kind", "target", "params"))
+
+    @property
+    def table(self) -> Table:
+        """One row per invariant and coverage check, with the number of seeds that violated or reached it."""
+        document = self.scenario.document
+        violated, reached = (cast(dict[str, int], self.summary[name]) for name in ("properties", "reached"))
+        rows: list[Row] = [{"key": self._model, "kind": "model", "seeds": self.violations, "statement": None}] if self._model else []
+        rows += [{"key": prop.key, "kind": "invariant" if prop.always else "coverage check",
+                  "seeds": (violated if prop.always else reached).get(prop.key, 0), "statement": prop.sentence}
+                 for prop in document.facts.properties if prop.applies(document.options) and not (prop.always and self._model)]
+        return Table.from_rows(rows, ("key", "kind", "seeds", "statement"))
+
+    @cached_property
+    def failing_run(self) -> Run | None:
+        """The run of the failing seed, with all of its faults."""
+        return None if self.failing_seed is None else simulate(self.scenario, seed=self.failing_seed)
+
+    @cached_property
+    def minimal_run(self) -> Run | None:
+        """The run of the failing seed with only the minimal schedule. Save its `scenario` as a regression test."""
+        if self._shrinking is None:
+            return None
+        document = minimization.scheduled(self.scenario.document, self._shrinking)
+        return simulate(Scenario(replace(self.scenario.inputs, document=document, seed=None)))
+
+    def assert_ok(self) -> None:
+        """Raise InvariantViolation, an AssertionError, with the failing seed and the minimal fault schedule, unless `ok`."""
+        __tracebackhide__ = True
+        if not self.ok:
+            raise InvariantViolation(repr(self))
+
+    def __bool__(self) -> bool:
+        raise TypeError("A Hunt is neither true nor false: use .ok or .assert_ok().")
+
+    def __repr__(self) -> str:
+        return display.as_text(self.verdict, [*self._findings(), *(f"  {self._line(row)}" for row in self.schedule), *self._closing()])
+
+    def _repr_html_(self) -> str:
+        return display.as_html(self.verdict, [*self._findings(), *([self.schedule] if self.schedule else []), *self._closing()])
+
+    def _findings(self) -> list[str]:
+        if self.violation is None:
+            return []
+        lines = [f"Failing seed {self.violation.seed}: {self.violation}"]
+        if self._shrinking is None:
+            return [*lines, "There is no minimal fault schedule: the violation does not recur when the faults are replayed."]
+        if not self.schedule:
+            return [*lines, "Minimal fault schedule: empty. This seed needs no fault."]
+        size = f"{len(self.schedule)} of {display.counted(len(cast(list[Row], self._shrinking['schedule'])), 'action')}"
+        minimal = self._shrinking["state"] == "done"
+        return [*lines, f"Minimal fault schedule ({size}):" if minimal else f"Reduced fault schedule ({size}; it may not be minimal):"]
+
+    def _closing(self) -> list[str]:
+        if self.violation:
+            return [f"To reproduce it, repeat the hunt with first_seed={self.violation.seed}, seeds=1."]
+        missed = [str(row["key"]) for row in self.table if row["kind"] == "coverage check" and not row["seeds"]]
+        return [f"Coverage checks that no seed reached: {', '.join(missed)}."] if missed else []
+
+    @staticmethod
+    def _line(action: Row) -> str:
+        params = [f"{name}={value}" for name, value in cast(Row, action["params"]).items()]
+        return f"{action['at_s']:.9f} s  {' '.join(filter(None, [str(action['kind']), str(action['target']), *params]))}"
+
+
+def hunt(scenario: Source, options: Options | None = None, *, seeds: int = 1000, first_seed: int = 1, model: str | None = None,
+         stop_at_first: bool = False, actions: Iterable[ActionLike] = (), jobs: int | None = None, server: str | None = None,
+         token: str | None = None, progress: Progress | None = None) -> Hunt:
+    """Run `seeds` seeds under random faults, and shrink the faults of the earliest violation.
+
+    model: look for histories that violate this consistency model, instead of violated invariants.
+    stop_at_first: end with the first seed that has a violation. `Hunt.rate` is then not an unbiased estimate.
+    jobs: the number of processes, by default one per core. server, token: use that server's workers instead. Results are identical.
+    """
+    seeds, first_seed = as_int(seeds), as_int(first_seed)
+    if model is not None:
+        require_choice("model", model, MODELS)
+    if server is not None and stop_at_first:
+        raise DistvizError("A server always runs all seeds, so stop_at_first cannot be combined with server.", "stop_at_first")
+    loaded = load_scenario(scenario, options, actions=actions)
+    with user_errors():
+        search.check_seeds(first_seed, seeds, search.MAX_SEED)
+        document = search.hunted(loaded.document)
+        check_model(model or "", document.facts)
+        if server is None:
+            tally = search_seeds(document, range(first_seed, first_seed + seeds), model or "", jobs, progress, stop_at_first)
+            shrinking = shrink(document, tally)
+        else:
+            from simulator.python_api.remote import remote_hunt
+
+            tally, shrinking = remote_hunt(server, token, document, first_seed, seeds, model or "", progress)
+    return Hunt(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None)), model or "", tally, shrinking)

@@ -1,0 +1,64 @@
+"""The detailed tables of a run. A run keeps only its summary, so each of these simulates it again."""
+
+from collections.abc import Callable, Iterator, Sequence
+from math import isnan
+
+from simulator.engine.causality import Causality
+from simulator.engine.chronicle import Chronicle
+from simulator.engine.system import System
+from simulator.python_api.errors import DistvizError
+from simulator.python_api.tables import Table
+from simulator.runs.told import told
+from simulator.scenarios.play import Playing
+
+Reader = Callable[[Playing], Table]
+OPERATION_COLUMNS = ("id", "client", "f", "key", "value", "result", "outcome", "invoked_ns", "completed_ns")
+MAX_EXPLAINED_EVENTS = 1_000_000
+
+
+def readers(facts: System) -> dict[str, Reader]:
+    """The tables that a system has, by name."""
+    if facts.kernel == "traffic":
+        return {"series": _series, "requests": lambda playing: _with_latency(playing, "requests")}
+    if facts.compiled:
+        return {"series": _series, "requests": lambda playing: _with_latency(playing, "calls")}
+    return {"series": _series, "messages": lambda playing: Table.from_blocks(playing.messages()), "operations": _operations}
+
+
+def explanation(playing: Playing, facts: System, invariant: str) -> Table:
+    """The events that led to the first violation of `invariant`, oldest first."""
+    def check_length(story: Chronicle) -> bool:
+        if len(story) > MAX_EXPLAINED_EVENTS:
+            raise DistvizError(f"The violation is too late in the run: only the first {MAX_EXPLAINED_EVENTS:,} events can be explained.")
+        return False
+
+    story = playing.story(check_length)
+    breach = next(row for row in story.breaches if row["property"] == invariant)
+    watched = next(prop.watch for prop in facts.properties if prop.key == invariant)
+    reasons = Causality(story, facts.times, facts.story).why_broken(breach, watched)
+    return Table.from_rows({"at_s": reason.at_ns / 1e9, "node": reason.node,
+                            "event": " ".join(told({"template": template, "values": values}) for template, values in reason.said)}
+                           for reason in reasons)
+
+
+def _series(playing: Playing) -> Table:
+    def blocks() -> Iterator[dict[str, Sequence[object]]]:
+        for segment in playing.segments():
+            samples = {name: column.tolist() for name, column in segment.tables["samples"].items()}
+            known = {name: [None if isnan(value) else value for value in column] for name, column in samples.items() if name != "t_ns"}
+            yield {"at_ns": [int(at_ns) for at_ns in samples["t_ns"]], **known}
+
+    return Table.from_blocks(blocks())
+
+
+def _with_latency(playing: Playing, table: str) -> Table:
+    def blocks() -> Iterator[dict[str, Sequence[object]]]:
+        for block in playing.columns(table):
+            times = zip(block["sent_ns"], block["done_ns"], strict=True)
+            yield {**block, "latency_ms": [None if sent is None or done is None else (done - sent) / 1e6 for sent, done in times]}
+
+    return Table.from_blocks(blocks())
+
+
+def _operations(playing: Playing) -> Table:
+    return Table.from_rows(({name: row[name] for name in OPERATION_COLUMNS} for row in playing.operations()), OPERATION_COLUMNS)

@@ -1,0 +1,201 @@
+"""`simulate`, and the `Run` that it returns."""
+
+import os
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Self, cast
+
+from simulator.engine.measure import compared
+from simulator.python_api import display, run_tables
+from simulator.python_api.arguments import ActionLike, Options
+from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
+from simulator.python_api.scenarios import Scenario, Source, load_scenario
+from simulator.python_api.tables import Table, flattened
+from simulator.runs.management.commands.simulate import read_as
+from simulator.runs.management.simulation_advice import advice_for
+from simulator.runs.told import told
+from simulator.scenarios import play
+
+if TYPE_CHECKING:
+    from simulator.python_api.pool import Progress
+
+Row = dict[str, object]
+SUMMARY_TABLES = {"servers": "servers", "balancers": "balancers", "classes": "classes", "components": "parts", "queues": "queues",
+                  "endpoints": "requests"}
+"""Tables that a summary may hold: their names here, and their keys there."""
+
+
+@dataclass(frozen=True)
+class Violation:
+    """The first violation of an invariant in a run."""
+
+    invariant: str
+    at_ns: int
+    message: str
+    seed: int
+
+    @classmethod
+    def of(cls, finding: Mapping[str, object], seed: int) -> Self:
+        """From a row of a summary's `breaches`, or a hunt's finding."""
+        message = told({"template": finding["template"], "values": finding["values"]})
+        return cls(str(finding["property"]), cast(int, finding["at_ns"]), message, seed)
+
+    def __str__(self) -> str:
+        return f"{self.invariant} violated at {display.seconds(self.at_ns)}: {self.message}"
+
+
+class Run:
+    """A finished simulation. In Jupyter it displays the stage. `summary` is what `distviz simulate --json` prints."""
+
+    def __init__(self, scenario: Scenario, summary: dict[str, object], warnings: Iterable[str] = ()) -> None:
+        self.scenario, self.summary = scenario, summary
+        self.warnings = [*map(str, warnings)]
+        self._tables: dict[str, Table] = {}
+
+    @property
+    def seed(self) -> int:
+        """The seed of the run."""
+        return self.scenario.seed
+
+    @property
+    def digest(self) -> str:
+        """The hash of the whole trace. It is the same on every machine."""
+        return str(self.summary["digest"])
+
+    @property
+    def violations(self) -> list[Violation]:
+        """The violated invariants, earliest first."""
+        return [Violation.of(row, self.seed) for row in cast(list[Row], self.summary.get("breaches", []))]
+
+    @property
+    def ok(self) -> bool:
+        """Whether no invariant was violated and, where there is a request load, it was sustained and met its SLO."""
+        slo = cast(Row | None, self.summary.get("objective"))
+        return not self.violations and self.summary.get("served") is not False and (slo is None or slo["met"] is True)
+
+    @property
+    def verdict(self) -> str:
+        """The result in one to three sentences."""
+        summary, slo = self.summary, cast(Row | None, self.summary.get("objective"))
+        sentences = [f"Invariant {violation}" for violation in self.violations[:1]]
+        if "service" in summary:
+            sentences.append(str(summary["stability" if summary["stable"] is False else "service"]))
+        if slo:
+            sentences.append(str(slo["sentence"]))
+        events = display.counted(cast(int, summary["events"]), "event")
+        return " ".join(sentences) or f"No invariant violated in {display.seconds(self.scenario.document.duration_ns)} ({events})."
+
+    @cached_property
+    def metrics(self) -> Table:
+        """The system's main figures: key, title, value and unit. The unit "share" is a fraction of 1."""
+        rows = compared(self.scenario.document.facts.measures, self.summary, None)
+        return Table.from_rows({"key": row["key"], "title": row["title"], "value": row["before"], "unit": row["unit"]} for row in rows)
+
+    @property
+    def table_names(self) -> list[str]:
+        """The names that `table` accepts for this system."""
+        stored = [name for name, key in SUMMARY_TABLES.items() if isinstance(self.summary.get(key), list)]
+        return ["metrics", *run_tables.readers(self.scenario.document.facts), *stored]
+
+    def table(self, name: str) -> Table:
+        """One of `table_names`."""
+        if name not in self.table_names:
+            raise DistvizError(f"A run of {self.scenario.system} has no table {name}. Its tables are: {', '.join(self.table_names)}.")
+        if name == "metrics":
+            return self.metrics
+        if name in SUMMARY_TABLES:
+            return Table.from_rows(map(flattened, cast(list[Row], self.summary[SUMMARY_TABLES[name]])))
+        if name not in self._tables:
+            self._tables[name] = self._again(run_tables.readers(self.scenario.document.facts)[name])
+        return self._tables[name]
+
+    @property
+    def series(self) -> Table:
+        """Counters and latencies, sampled up to 2,000 times over the run."""
+        return self.table("series")
+
+    @property
+    def requests(self) -> Table:
+        """Every request of a load balancer or every call of an architecture, warm-up included."""
+        return self.table("requests")
+
+    @property
+    def messages(self) -> Table:
+        """Every message of a protocol."""
+        return self.table("messages")
+
+    @property
+    def operations(self) -> Table:
+        """Every client operation of a protocol."""
+        return self.table("operations")
+
+    def explain(self, invariant: str | None = None) -> Table:
+        """The chain of events that caused the violation of `invariant`, by default the earliest one."""
+        violated = [violation.invariant for violation in self.violations]
+        if not violated or invariant not in (None, *violated):
+            raise DistvizError(f"The violated invariants are: {', '.join(violated)}." if violated else "No invariant was violated.")
+        facts = self.scenario.document.facts
+        return self._again(lambda playing: run_tables.explanation(playing, facts, invariant or violated[0]))
+
+    def assert_ok(self) -> None:
+        """Raise InvariantViolation, an AssertionError, unless `ok`."""
+        __tracebackhide__ = True
+        if not self.ok:
+            raise InvariantViolation(repr(self))
+
+    def html(self) -> str:
+        """The stage as one HTML page that plays offline."""
+        from simulator.python_api.stage import stage_html
+
+        with user_errors():
+            return stage_html([load_scenario(self.scenario)])
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Write `html()` to a file."""
+        display.save_page(self.html, path)
+
+    def open(self) -> Path:
+        """Show the stage in the browser, and return the temporary file."""
+        from simulator.python_api.stage import open_in_browser
+
+        return open_in_browser(self.html(), self.scenario.system)
+
+    def __repr__(self) -> str:
+        return display.as_text(f"{self.scenario.title}, seed {self.seed}: {self.verdict}", self._notes())
+
+    def _repr_html_(self) -> str:
+        return display.as_html(self.verdict, self._notes()) + display.inline_stage(self.html)
+
+    def _notes(self) -> list[str]:
+        prediction = cast(Row | None, self.summary.get("prediction"))
+        return [*(f"Invariant {violation}" for violation in self.violations[1:]), *([str(prediction["sentence"])] if prediction else []),
+                *(f"Warning: {warning}" for warning in self.warnings)]
+
+    def _again(self, read: run_tables.Reader) -> Table:
+        with user_errors():
+            playing = _prepare(load_scenario(self.scenario))
+            table = read(playing)
+        if playing.digest() != self.digest:
+            raise DistvizError("The system now gives another result than in this run: its code has changed, or it is not deterministic. "
+                               "Call simulate again.")
+        return table
+
+
+def simulate(scenario: Source, options: Options | None = None, *, seed: int | None = None, actions: Iterable[ActionLike] = (),
+             objective: str | None = None, progress: "Progress | None" = None) -> Run:
+    """Run a scenario to its end. The arguments are those of `load_scenario`; `progress` gets simulated nanoseconds."""
+    loaded = load_scenario(scenario, options, seed=seed, actions=actions, objective=objective)
+    inputs = loaded.inputs
+    with user_errors():
+        playing = _prepare(loaded)
+        summary = play.finish(playing, progress and (lambda: progress(playing.now_ns, loaded.document.duration_ns)))
+        summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
+        advice = advice_for(inputs)
+    skipped = [f"The action {action.kind} at {display.seconds(action.at_ns)} was skipped: {reason}" for action, reason in playing.skipped]
+    return Run(loaded, summary | advice.document(always_warnings=bool(inputs.log or inputs.setup)), [*advice.warnings, *skipped])
+
+
+def _prepare(scenario: Scenario) -> play.Playing:
+    return play.prepare(scenario.document, scenario.seed, scenario.journal, scenario.recordings)

@@ -1,0 +1,181 @@
+"""Turns whatever names a scenario into a `Scenario`: a key, a file, a document, a log, a proxy configuration or a custom system."""
+
+import json
+import os
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeAlias
+
+from simulator.engine.action import Action
+from simulator.python_api.arguments import ActionLike, Options, action_document, as_json, as_pairs
+from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.notebook_systems import system_key
+from simulator.python_api.readers import Log, ProxyConfig
+from simulator.python_api.tables import Table, flattened
+from simulator.runs.custom_systems import folder
+from simulator.runs.management import simulation_inputs
+from simulator.runs.management.scenario_files import builtin_files
+from simulator.runs.management.simulation_inputs import Inputs
+from simulator.runs.runs.documents import check_document
+from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, in_language, parse
+
+if TYPE_CHECKING:
+    from simulator.scenarios.recordings.recording import Recording
+
+RUN_FORMAT = "distviz-run/1"
+DEFAULT_DURATION_S = 10
+"""For a system that is named without a scenario."""
+
+
+@dataclass(frozen=True, repr=False, eq=False)
+class Scenario:
+    """A validated scenario with its seed and the logs that it replays. Made by `load_scenario` and the readers."""
+
+    inputs: Inputs
+
+    @property
+    def document(self) -> ScenarioDocument:
+        """The parsed document."""
+        return self.inputs.document
+
+    @property
+    def recordings(self) -> "Mapping[str, Recording]":
+        """The logs that it replays, by key."""
+        return self.inputs.recordings
+
+    @property
+    def journal(self) -> Sequence[Action]:
+        """For an exported run, the actions that were added on the stage."""
+        return self.inputs.journal
+
+    @property
+    def seed(self) -> int:
+        """The seed that `simulate` uses."""
+        return self.document.seed if self.inputs.seed is None else self.inputs.seed
+
+    @property
+    def system(self) -> str:
+        """The system's key."""
+        return self.document.system
+
+    @property
+    def title(self) -> str:
+        """The English title."""
+        return str(in_language(self.document.title, "en"))
+
+    @property
+    def description(self) -> str:
+        """The English text. For an import, it says what was guessed or left out."""
+        return str(in_language(self.document.text, "en"))
+
+    @property
+    def options(self) -> dict[str, object]:
+        """Every option of the system by its dotted path, defaults included."""
+        return flattened(self.document.document()["config"])
+
+    def to_dict(self) -> dict[str, object]:
+        """The scenario document, with the seed and all actions. A replayed log is only named in it."""
+        document = self.document.document()
+        if self.journal:
+            document = bare(document) | {"actions": [*document["actions"], *(action.document() for action in self.journal)]}
+        return document | {"seed": self.seed}
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Write the scenario file, which `distviz simulate` and the browser read."""
+        Path(path).write_text(json.dumps(self.to_dict(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+
+    def __repr__(self) -> str:
+        return f"<Scenario {self.title!r}: {self.system}, {self.document.duration_s:g} s, seed {self.seed}>"
+
+
+Source: TypeAlias = "str | os.PathLike[str] | Mapping[str, object] | Scenario | Log | ProxyConfig | Callable[..., object]"
+
+
+def load_scenario(scenario: Source, options: Options | None = None, *, seed: int | None = None, actions: Iterable[ActionLike] = (),
+                  objective: str | None = None, log: Log | None = None, proxy_config: ProxyConfig | None = None,
+                  preset: str | None = None, servers: int | str | None = None) -> Scenario:
+    """A validated scenario. Each of these overrides the one before: `scenario`, `preset`, `proxy_config`, `options`, `servers`.
+
+    scenario: a scenario's or system's key, a file, a document, a `Scenario`, a `Log`, a `ProxyConfig` or a function under `@actors`.
+    options: values by dotted path, such as {"arrivals.rate_per_s": 200, "duration_s": 10}.
+    actions: added to the scenario's own, each as (seconds, kind, target) or (seconds, kind, target, params).
+    objective: an SLO, such as "p99 <= 300 ms, at most 0.1 % errors".
+    log: replayed in place of the recording that the scenario names.
+    servers: the number of a load balancer's servers, or a change such as "+2".
+    """
+    for name, value, kind in (("log", log, Log), ("proxy_config", proxy_config, ProxyConfig), ("objective", objective, str)):
+        if value is not None and not isinstance(value, kind):
+            wanted = "a string" if kind is str else f"the result of read_{name}()"
+            raise DistvizError(f"{name} must be {wanted}, not {type(value).__name__}.", name)
+    if isinstance(scenario, Log):
+        log, proxy_config = scenario, proxy_config or scenario.proxy_config
+    elif isinstance(scenario, ProxyConfig):
+        proxy_config = scenario
+    pairs = as_pairs(options)
+    given = simulation_inputs.Options(pairs=pairs, objective=objective, preset=preset, today=log.servers if log else None,
+                                      servers=None if servers is None else str(servers))
+    with user_errors():
+        base = None if isinstance(scenario, Log | ProxyConfig) else _base(scenario)
+        inputs = simulation_inputs.combined(given, base, log.recording if log else None, proxy_config.setup if proxy_config else None)
+        if seed is not None or any(pair.startswith("seed=") for pair in pairs):
+            inputs = replace(inputs, seed=None)
+        return Scenario(replace(inputs, document=_changed(inputs.document, seed, actions)))
+
+
+def load_systems(path: str | os.PathLike[str]) -> list[str]:
+    """Load a folder of custom systems, strategies and scenarios, and return its scenarios' keys. Edits take effect in the next call."""
+    if not Path(path).is_dir():
+        raise DistvizError(f"The folder {path} does not exist.")
+    folder.refresh(Path(path))
+    if errors := folder.load_errors():
+        raise DistvizError("\n".join(error.sentence() for error in errors))
+    return list(folder.scenarios())
+
+
+def list_scenarios(system: str | None = None) -> Table:
+    """The key, system and title of every built-in and loaded scenario, or of those of one system."""
+    documents = {key: json.loads(file.read_bytes()) for key, file in builtin_files().items()}
+    documents |= {key: document.document() for key, document in folder.scenarios().items()}
+    rows = [{"key": key, "system": raw["system"], "title": in_language(raw.get("title", ""), "en")} for key, raw in documents.items()]
+    systems = sorted({row["system"] for row in rows})
+    if system not in (None, *systems):
+        raise DistvizError(f"system must be one of: {', '.join(systems)}.", "system")
+    return Table.from_rows(sorted((row for row in rows if system in (None, row["system"])), key=lambda row: (row["system"], row["key"])))
+
+
+def _base(source: object) -> Inputs:
+    if loaded := folder.current():
+        folder.refresh(loaded.path)
+    if isinstance(source, Scenario):
+        inputs = replace(source.inputs, document=_current(source.document))
+    elif isinstance(source, Mapping):
+        raw = json.loads(as_json(source, "scenario"))
+        exported = check_document(raw) if raw.get("format") == RUN_FORMAT else {"scenario": {"format": FORMAT} | raw}
+        inputs = simulation_inputs.inputs_of(exported)
+    elif not _names_a_scenario(source) and (key := system_key(source)):
+        inputs = Inputs(parse({"format": FORMAT, "system": key, "title": key, "duration_s": DEFAULT_DURATION_S}))
+    elif isinstance(source, str | os.PathLike):
+        inputs = simulation_inputs.named_inputs(source if isinstance(source, str) else os.path.abspath(source))
+    else:
+        raise DistvizError(f"scenario must be a key, a path, a document, a Scenario, a Log or a ProxyConfig, not {type(source).__name__}.")
+    folder.check_loadable({"system": inputs.document.system, "config": inputs.document.config})
+    return inputs
+
+
+def _names_a_scenario(source: object) -> bool:
+    return isinstance(source, str) and (source in builtin_files() or source in folder.scenarios() or os.path.isfile(source))
+
+
+def _current(document: ScenarioDocument) -> ScenarioDocument:
+    """`document`, validated again if its system has been redefined."""
+    return document if type(document.options) is document.facts.config else parse(document.document())
+
+
+def _changed(document: ScenarioDocument, seed: int | None, actions: Iterable[ActionLike]) -> ScenarioDocument:
+    added = [action_document(action, number) for number, action in enumerate(actions)]
+    if seed is None and not added:
+        return document
+    raw = document.document()
+    changes = {"seed": raw["seed"] if seed is None else seed, "actions": [*raw["actions"], *added]}
+    return parse(raw | json.loads(as_json(changes, "actions")))
