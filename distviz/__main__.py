@@ -3,19 +3,25 @@
 import argparse
 import os
 import sys
+from difflib import get_close_matches
 
 from distviz import places
+from distviz.commands import execute
 from distviz.version import asks_for_version, version
 
 COMMANDS = {
     "run": "start all services on http://127.0.0.1:8000/; Ctrl-C stops them",
+    "list": "list the built-in scenarios and systems",
     "simulate": "run a scenario and print its results",
+    "compare": "run variants of a scenario side by side",
+    "experiment": "sweep options over many seeds and report confidence intervals",
     "import": "create a scenario from traces, a Compose file or Kubernetes manifests",
     "hunt": "search seeds for an invariant violation under fault injection",
     "judge": "check a client history against consistency models and isolation levels",
     "keep-alive": "compare serverless keep-alive policies on an invocation log",
     "export-site": "write the course and the built-in scenarios as a static website",
     "new-system": "generate a runnable skeleton of a custom protocol",
+    "check-system": "run the conformance checks on a custom protocol",
     "new-strategy": "generate a skeleton of a custom load-balancing strategy",
     "prepare": "create or migrate the database of a deployment",
     "reconcile": "requeue unfinished work and delete expired work",
@@ -35,10 +41,15 @@ def main(arguments: list[str] | None = None) -> None:
     elif not words or (words[0] in ("-h", "--help", "help") and len(words) == 1):
         print(_overview())
     else:
-        os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
-        from django.core.management import execute_from_command_line
+        if words[0] not in COMMANDS:
+            _reject_misspelling(words[0])
+        execute(["distviz", *words])
 
-        execute_from_command_line(["distviz", *words])
+
+def _reject_misspelling(name: str) -> None:
+    """Exit as Django does for a misspelt command, if `run` was meant. Django suggests all other commands, but does not know this one."""
+    if get_close_matches(name, [*COMMANDS, "runserver"], 1) == ["run"]:
+        sys.exit(f"Unknown command: {name!r}. Did you mean run?\nType 'distviz help' for usage.")
 
 
 def _overview() -> str:

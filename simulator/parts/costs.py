@@ -3,7 +3,6 @@
 from pydantic import BaseModel
 
 from simulator.engine.clock import S
-from simulator.parts.balancing.proxy_tables import MAX_TOTAL_WEIGHT, NGINX_POINTS
 from simulator.parts.options import ActorConfig, ConstantDelay, Delay, MixedDelay, UniformDelay
 
 HEAVY_TAIL = 1.1
@@ -55,6 +54,8 @@ def unknown(_config: BaseModel, _duration_ns: int, _inputs: object) -> float:
 
 def lookup_table(strategy: BaseModel, total_weight: float) -> tuple[str, float, float]:
     """The cost of a hashing strategy's table: (option that sizes it, 8-byte entries, CPU seconds to build). 0 entries if it has none."""
+    from simulator.parts.balancing.proxy_tables import MAX_TOTAL_WEIGHT, NGINX_POINTS  # imports NumPy, which protocols do without
+
     options = dict(strategy)
     if "table_size" in options:
         return "table_size", options["table_size"], options["table_size"] * 4e-6

@@ -2,20 +2,25 @@
 
 from collections.abc import Iterable, Mapping
 from math import ceil
+from typing import TYPE_CHECKING
 
 from pydantic import JsonValue
 
 from simulator.engine.action import Action
 from simulator.scenarios.document import ScenarioDocument, with_config
-from simulator.scenarios.recordings.recording import Recording
-from simulator.scenarios.recordings.resampling import taken
 from simulator.scenarios.size import mean_load
 
+if TYPE_CHECKING:  # recordings need NumPy, which a protocol's run does not load
+    from simulator.scenarios.recordings.recording import Recording
 
-def replayed(document: ScenarioDocument, inputs: Mapping[str, Recording], seed: int, actions: Iterable[Action]) -> dict[str, Recording]:
+
+def replayed(document: ScenarioDocument, inputs: Mapping[str, "Recording"], seed: int,
+             actions: Iterable[Action]) -> dict[str, "Recording"]:
     """The recordings by key, each covering the time that a run with `actions` will replay."""
     if not document.replays():
         return {}
+    from simulator.scenarios.recordings.resampling import taken
+
     load = mean_load(actions, document.duration_ns)
     return {key: taken(inputs[key], settings, seed, ceil(document.duration_ns * load * settings.get("speed_up", 1.0)))
             for key, settings in document.replays().items()}

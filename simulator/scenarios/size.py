@@ -6,7 +6,6 @@ from contextlib import contextmanager
 from simulator.engine.action import Action
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.recordings.resampling import expected_requests
 
 MAX_REQUESTS = 1_000_000_000
 MAX_EVENTS = 100_000_000
@@ -61,6 +60,8 @@ def _times_as_many(document, inputs: Mapping) -> float:
     factor = 1.0
     for key, how in document.replays().items():
         if key in inputs:
+            from simulator.scenarios.recordings.resampling import expected_requests  # imports NumPy
+
             until_ns = round(document.duration_ns * how.get("speed_up", 1.0))
             factor *= expected_requests(inputs[key], how, until_ns) / expected_requests(inputs[key], {}, until_ns)
     return factor

@@ -15,7 +15,7 @@ from simulator.importers import archives, deployments
 from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.uploads import kind_of_file
 from simulator.runs.management.wrong_files import NOUNS, explain_failure, reject_other_kind
-from simulator.runs.recordings.uploads import read_architecture, with_remarks
+from simulator.runs.recordings.architectures import read_architecture, with_remarks
 
 
 def imported(names: list[str], cores: str | None, sampling_rate: str | None, rate: float | None) -> ImportedScenario:

@@ -7,8 +7,6 @@ from pathlib import Path
 
 from django.core.management.base import CommandError
 
-from simulator.importers import logs
-from simulator.importers.detection import is_proxy_config, kind_of_file
 from simulator.runs import Mistake
 
 _ARCHITECTURES = ("traces", "compose", "kubernetes")
@@ -47,6 +45,8 @@ def _reject(name: str, kind: str | None, expected: str) -> None:
 
 
 def _kind(path: Path) -> str | None:
+    from simulator.importers.detection import is_proxy_config, kind_of_file  # a valid scenario needs no importer
+
     if not path.is_file():  # a pipe can be read only once
         return None
     with path.open("rb") as file:
@@ -58,6 +58,8 @@ def _kind(path: Path) -> str | None:
 
 
 def _is_log(path: Path) -> bool:
+    from simulator.importers import logs
+
     if not path.is_file():
         return False
     with path.open("rb") as file:

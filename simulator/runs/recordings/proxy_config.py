@@ -13,6 +13,7 @@ from simulator.runs.advice.warnings import scenario_warnings
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Scenario
 from simulator.runs.privacy.redaction import redacted_document
+from simulator.runs.recordings.architectures import WRONG_ENDPOINT  # noqa: F401  a released name
 from simulator.runs.shelf import save_scenario
 from simulator.runs.systems import strategy_titles
 from simulator.runs.told import said
@@ -21,9 +22,6 @@ from simulator.scenarios.wants import one_of
 
 ADDRESS = "/api/recordings/proxy-config/"
 """The endpoint for proxy configurations."""
-
-WRONG_ENDPOINT = N_("This is a proxy configuration. Send it to /api/recordings/proxy-config/ to create a scenario from it, or as "
-                    "proxy_config together with a request log.")
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,19 +4,18 @@ from collections.abc import Callable
 from io import BytesIO
 from typing import BinaryIO, TypeVar, TypeVarTuple
 
-from django.utils import translation
 from django.utils.translation import gettext
 
 from simulator.engine.words import N_
 from simulator.importers import uploads
 from simulator.importers.detection import is_proxy_config
-from simulator.importers.diagram.common import ImportedScenario
 from simulator.importers.traces.options import Cores, SamplingRate
-from simulator.runs import Mistake, Phrase
+from simulator.runs import Mistake
 from simulator.runs.access import Who, needs_create
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Recording, Scenario
 from simulator.runs.recordings import proxy_config, storage
+from simulator.runs.recordings.architectures import MAX_TEXT_LENGTH, read_architecture, with_remarks  # noqa: F401  a released name
 from simulator.runs.recordings.proxy_config import LogSetup
 from simulator.runs.shelf import save_scenario
 
@@ -39,9 +38,6 @@ _NO_LOG = {
     "kubernetes": N_("The file contains Kubernetes manifests, not a request log. Send it to /api/recordings/architecture/ to create a "
                      "scenario from it."),
 }
-
-MAX_TEXT_LENGTH = 5000
-"""The maximum length of a scenario's text."""
 
 T = TypeVar("T")
 Arguments = TypeVarTuple("Arguments")
@@ -86,23 +82,6 @@ def import_architecture(file: BinaryIO, filename: str, who: Who, visibility: str
     needs_create(who)
     kind, document, remarks = _read(read_architecture, file, filename, cores, sampling_rate, None)
     return save_scenario(dict(with_remarks(document, remarks)), who, visibility=visibility), kind
-
-
-def with_remarks(document: ImportedScenario, remarks: tuple[Phrase, ...]) -> ImportedScenario:
-    """Append the remarks to the document's text, in each language."""
-    for language, text in document["text"].items():
-        with translation.override(language):
-            document["text"][language] = " ".join([text, *(remark.say(gettext) for remark in remarks)])[:MAX_TEXT_LENGTH]
-    return document
-
-
-def read_architecture(file: BinaryIO, filename: str, cores: Cores, sampling_rate: SamplingRate,
-                      rate_per_s: float | None) -> tuple[str, ImportedScenario, tuple[Phrase, ...]]:
-    """The kind of the file, its scenario and the remarks on it. Needs no database."""
-    if is_proxy_config(file, filename):
-        raise Mistake("file", proxy_config.WRONG_ENDPOINT, status=415)
-    kind = uploads.kind_of_file(file, filename) or "traces"
-    return kind, *uploads.scenario_of_file(file, filename, cores=cores, sampling_rate=sampling_rate, rate_per_s=rate_per_s)
 
 
 def _other_kind(file: BinaryIO, filename: str, mapping: dict[str, object] | None) -> str | None:

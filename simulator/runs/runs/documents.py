@@ -24,7 +24,8 @@ PARTS = {"format", "engine_version", "scenario", "seed", "journal", "recordings"
 def check_document(document: object) -> dict[str, object]:
     """`document` with the parts that make a Run; Mistake names the part that is wrong."""
     if not isinstance(document, dict) or document.get("format") != FORMAT:
-        raise Mistake("format", Phrase(N_('format must be "{format}". To get a valid file, export a run as a single document.'), format=FORMAT))
+        sentence = N_('format must be "{format}". To get a valid file, export a run as a single document.')
+        raise Mistake("format", Phrase(sentence, format=FORMAT))
     unknown = sorted(set(document) - PARTS)
     if unknown:
         raise Mistake(unknown[0], Phrase(N_("{field} is not a valid field in a run document."), field=unknown[0]))

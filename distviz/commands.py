@@ -1,0 +1,59 @@
+"""Runs a management command. Those that need no database start without Django's setup, the settings and Celery."""
+
+import gc
+import os
+import sys
+from importlib import import_module
+from importlib.util import find_spec
+from types import ModuleType
+
+STANDALONE = ("simulate", "hunt", "judge", "import", "list", "compare", "experiment", "check-system")
+APPS = ("simulator.terminal", "simulator.runs")
+"""The apps that define these commands, in the order of INSTALLED_APPS: the first that has a command wins."""
+
+GC_THRESHOLD = 50_000
+"""New objects between garbage collections. Imports create many objects and almost no garbage."""
+
+
+def execute(argv: list[str]) -> None:
+    """Like Django's `execute_from_command_line`."""
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
+    if argv[1:2] and argv[1] in STANDALONE and not _needs_settings(argv[2:]):
+        os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # as in distviz/celery.py; NumPy also loads faster
+        gc.set_threshold(GC_THRESHOLD, *gc.get_threshold()[1:])
+        if module := _module_of(argv[1]):
+            _run_standalone(module, argv)
+            return
+    from django.core.management import execute_from_command_line
+
+    execute_from_command_line(argv)
+
+
+def _needs_settings(words: list[str]) -> bool:
+    """Whether the settings are loaded already, or an option can change which commands exist. Django accepts no abbreviation for that."""
+    return _settings_are_loaded() or any(word.partition("=")[0] in ("--settings", "--pythonpath") for word in words)
+
+
+def _settings_are_loaded() -> bool:
+    return "django.conf" in sys.modules and sys.modules["django.conf"].settings.configured
+
+
+def _module_of(command: str) -> ModuleType | None:
+    names = (f"{app}.management.commands.{command}" for app in APPS)
+    return next((import_module(name) for name in names if find_spec(name)), None)
+
+
+def _run_standalone(module: ModuleType, argv: list[str]) -> None:
+    command = module.Command()
+    execute_command = command.execute
+
+    def execute_and_finish(*args: object, **options: object) -> object:
+        try:
+            return execute_command(*args, **options)
+        finally:
+            if not _settings_are_loaded():  # Django would now load them, only to find that no connection needs closing
+                os.environ.pop("DJANGO_SETTINGS_MODULE", None)
+            gc.freeze()  # the interpreter then exits without collecting every module
+
+    command.execute = execute_and_finish
+    command.run_from_argv(argv)
