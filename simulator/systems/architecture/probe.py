@@ -72,7 +72,7 @@ class Probe:
     def __init__(self, config: Config, seed: int, order: Order) -> None:
         cut = Plan(order.duration_ns, order.duration_ns, order.duration_ns)
         self._run = Architecture(ARCHITECTURE, config, seed, cut, order.inputs, {"warm_up_ns": order.warm_ns}, keep=False)
-        if self._run.interpreted and compiled.POSSIBLE:
+        if self._run.interpreted and compiled.POSSIBLE and not self._run.budget:
             raise compiled.NotCompiled  # many runs follow
         self._run.objective = order.objective
         self._order, self._actions = order, deque(order.actions)

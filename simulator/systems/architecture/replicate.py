@@ -48,7 +48,7 @@ def replicate(facts: System, config: Config, seed: int, order: Order) -> Replica
     stops = sorted({*range(step, order.duration_ns, step), order.warm_ns or order.duration_ns, order.duration_ns})
     cut = Plan(order.duration_ns, order.duration_ns, order.duration_ns)
     run = Architecture(facts, config, seed, cut, order.inputs, {"warm_up_ns": order.warm_ns}, keep=False)
-    if run.interpreted and compiled.POSSIBLE:
+    if run.interpreted and compiled.POSSIBLE and not run.budget:
         raise compiled.NotCompiled  # thousands of replications follow
     run.objective = order.objective
     in_system, before, actions = [], _counts(run.state), deque(order.actions)

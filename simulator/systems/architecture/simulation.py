@@ -9,6 +9,7 @@ from typing import SupportsInt, TypedDict
 from simulator.engine import compiled
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, NEVER, S
+from simulator.engine.deferred_compilation import current_budget
 from simulator.engine.faults import perform
 from simulator.engine.nemesis import Nemesis
 from simulator.engine.simulation import Plan
@@ -39,7 +40,7 @@ from simulator.systems.architecture.verdicts import take_account
 from simulator.systems.architecture.world import Instance, World
 
 if compiled.POSSIBLE:
-    from simulator.systems.architecture.kernel.compilation import compiled_run
+    from simulator.systems.architecture.kernel.compilation import compiled_run, has_event_loop
 
 MAX_INTERPRETED_EVENTS = 1_000_000
 """About as many events as plain Python processes while the kernel compiles. A larger run waits for the compiler."""
@@ -67,6 +68,9 @@ class Architecture:
         self.state = new_state(self.program, seed, self.warm_ns, keep, recorded(config, inputs))
         self._standstill = StandstillDetector(int(self.state.clients["closed_users"].sum()))
         self.interpreted = True
+        self.budget = current_budget() if compiled.POSSIBLE else None  # for interpreting instead of compiling
+        self._deferred = bool(self.budget and not has_event_loop(self.state)
+                              and self.budget.spend(facts.estimate(config, cut.duration_ns, inputs) / MAX_INTERPRETED_EVENTS))
         self._switch_to_compiled_kernel()
         if self.interpreted:
             if compiled.POSSIBLE and facts.estimate(config, cut.duration_ns, inputs) > MAX_INTERPRETED_EVENTS:
@@ -94,7 +98,7 @@ class Architecture:
 
     def _switch_to_compiled_kernel(self) -> None:
         """Leave plain Python if the compiled kernel has become available."""
-        if self.interpreted and compiled.POSSIBLE:
+        if self.interpreted and compiled.POSSIBLE and not self._deferred:
             state = State(*self.state)
             if kernel := compiled_run(state, self.program.strategies):
                 self.state, self._kernel, self.interpreted = state, kernel, False

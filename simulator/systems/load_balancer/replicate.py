@@ -30,7 +30,7 @@ def replicate(config, seed: int, order: Order) -> Replication:
     step = max(1, order.duration_ns // order.samples)
     run = LoadBalancer(config, seed, Plan(order.duration_ns, order.duration_ns, step), order.inputs, {"warm_up_ns": order.warm_ns},
                        keep=False)
-    if run.interpreted and compiled.POSSIBLE:
+    if run.interpreted and compiled.POSSIBLE and not run.budget:
         raise compiled.NotCompiled  # thousands follow
     run.objective = order.objective
     stops = _stops(order.duration_ns, order.warm_ns, step)

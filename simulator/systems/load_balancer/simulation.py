@@ -8,6 +8,7 @@ import numpy as np
 from simulator.engine import compiled
 from simulator.engine.action import Action
 from simulator.engine.clock import MS, NEVER, S
+from simulator.engine.deferred_compilation import current_budget
 from simulator.engine.standstill import StandstillDetector
 from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
@@ -64,6 +65,7 @@ class LoadBalancer:
         self.strategy = named(config.strategy.name)
         self.interpreted = False  # whether the kernel runs in plain Python, for there is no machine code yet
         self.expected = expected_requests(config, cut.duration_ns, inputs)
+        self.budget = current_budget() if compiled.POSSIBLE else None  # for interpreting instead of compiling
         self._seen = None
         self._standstill = StandstillDetector(int(self.state.rules["closed"][0]))
         self.choose_kernel(load_kernel)
@@ -332,7 +334,7 @@ class LoadBalancer:
 
     def choose_kernel(self, find: Callable[[Strategy, State], compiled_kernel.CompiledKernel | None] = compiled_kernel.load_kernel) -> None:
         """What is asked of the kernel has changed, or there may be machine code by now, which `find` knows."""
-        code = find(self.strategy, self.state)
+        code = None if self._defers_compiling() else find(self.strategy, self.state)
         self.interpreted = code is None
         if code is None:
             if compiled.POSSIBLE and self._left > INTERPRETED_AT_MOST:
@@ -343,6 +345,12 @@ class LoadBalancer:
         else:
             self.state = interpretation.whole(self.state)
             self._run, self._functions, self._note_condition = code
+
+    def _defers_compiling(self) -> bool:
+        """Whether the rest of this run is interpreted although this process may compile. A run is charged to the budget once."""
+        if self.budget is None or compiled_kernel.has_event_loop(self.state):
+            return False
+        return self.interpreted or self.budget.spend(self._left / INTERPRETED_AT_MOST)
 
     @property
     def _left(self) -> float:

@@ -69,12 +69,14 @@ class Command(BaseCommand):
         from simulator.engine.checked_node import NodeError
         from simulator.engine.failure import place_of
         from simulator.runs.custom_systems import folder
+        from simulator.runs.kernels import compile_on_demand
 
         try:
             use_systems(systems, self.stderr)
-            output = self._output(json, scenario=scenario, seed=seed, pairs=pairs, recording=recording, mapping=mapping, today=today,
-                                  workers=workers, today_strategy=today_strategy, proxy_config=proxy_config, upstream=upstream,
-                                  preset=preset, objective=objective, servers=servers)
+            with compile_on_demand():
+                output = self._output(json, scenario=scenario, seed=seed, pairs=pairs, recording=recording, mapping=mapping, today=today,
+                                      workers=workers, today_strategy=today_strategy, proxy_config=proxy_config, upstream=upstream,
+                                      preset=preset, objective=objective, servers=servers)
         except Mistake as mistake:
             raise CommandError(f"{mistake.sentence} {ANSWERS.get(mistake.field, '')}".strip()) from None
         except NodeError as error:

@@ -6,7 +6,7 @@ from simulator.parts.balancing import slots
 from simulator.parts.balancing.compiled_strategies import USED, Calls, places, units
 from simulator.parts.balancing.strategies import Strategy
 from simulator.parts.jit import inner, priority_queues
-from simulator.parts.jit.compilation import Unit, are_available, entry_point
+from simulator.parts.jit.compilation import Unit, are_available, are_cached, entry_point
 from simulator.parts.jit.state_view import Called, StateView, addresses
 from simulator.parts.load import buckets, compilable, laws, rate_curve, workload
 from simulator.systems.architecture.kernel import (
@@ -61,7 +61,7 @@ KERNEL = (*USED, *STRATEGY_CALLS.modules, buckets, compilable, laws, inner, prio
 def compiled_run(state: State, strategies: list[Strategy]) -> RunKernel | None:
     """The compiled `loop.run` for links with these strategies, or None while another process is still compiling it."""
     view = _view(state)
-    kernel = Unit(loop.run, types.int64(view, types.int64, types.int64, types.int64, types.float64), KERNEL)
+    kernel = _event_loop(view)
     if not are_available([kernel, *[unit for strategy in strategies for unit in units(strategy, view, STRATEGY_CALLS)]]):
         return None
     entry, functions = entry_point(kernel), sum((places(strategy, view, STRATEGY_CALLS) for strategy in strategies), ())
@@ -76,6 +76,15 @@ def compiled_run(state: State, strategies: list[Strategy]) -> RunKernel | None:
         return int(entry(address, until_ns, command, target, factor))
 
     return run
+
+
+def has_event_loop(state: State) -> bool:
+    """Whether `loop.run` has been compiled. A strategy then takes only a second."""
+    return are_cached([_event_loop(_view(state))])
+
+
+def _event_loop(view: StateView) -> Unit:
+    return Unit(loop.run, types.int64(view, types.int64, types.int64, types.int64, types.float64), KERNEL)
 
 
 _views: list[StateView] = []

@@ -84,6 +84,11 @@ def load_kernel(strategy, state: layout.State) -> tuple | None:
     return compiled_run(state), compiled_strategy(strategy, state), compiled_note_condition(state) if strategy.truthful else None
 
 
+def has_event_loop(state: layout.State) -> bool:
+    """Whether the event loop for this State has been compiled. A strategy then takes only a second."""
+    return are_cached([_kernel(_view(state), lean.settled(state))])
+
+
 def is_there(strategy, state: layout.State) -> bool:
     """Whether all that a Run with this State and Strategy needs has been compiled, by whomever."""
     view = _view(state)

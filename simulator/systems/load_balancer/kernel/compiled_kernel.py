@@ -10,11 +10,11 @@ CompiledKernel = tuple[Callable[..., Any], tuple[int, ...], Callable[..., Any] |
 
 if compiled.POSSIBLE or TYPE_CHECKING:
     from simulator.parts.jit.state_view import addresses
-    from simulator.systems.load_balancer.kernel.compilation import compiled_measure, load_kernel
+    from simulator.systems.load_balancer.kernel.compilation import compiled_measure, has_event_loop, load_kernel
 else:
-    addresses = compiled_measure = None  # unused without Numba
+    addresses = compiled_measure = has_event_loop = None  # unused without Numba
 
     def load_kernel(_strategy: Any, _state: Any) -> None:
         """Return None: there is no compiled kernel without Numba."""
 
-__all__ = ["CompiledKernel", "addresses", "compiled_measure", "load_kernel"]
+__all__ = ["CompiledKernel", "addresses", "compiled_measure", "has_event_loop", "load_kernel"]

@@ -1,0 +1,22 @@
+"""When commands and the Python API compile a kernel: only for runs that would take longer without it."""
+
+import sys
+from contextlib import AbstractContextManager
+
+from simulator.engine.deferred_compilation import deferring
+
+NOTICE = "Compiling the simulation kernel, which can take a few minutes. It is cached for later runs."
+
+
+def compile_on_demand() -> AbstractContextManager[None]:
+    """Runs that are prepared in this block are interpreted if they are small and their kernel is not compiled yet.
+
+    A large run compiles and caches the kernel. That is reported once on standard error, in a terminal or a notebook.
+    """
+    pending = [NOTICE] if (sys.stderr and sys.stderr.isatty()) or "ipykernel" in sys.modules else []
+
+    def report() -> None:
+        if pending:
+            print(pending.pop(), file=sys.stderr, flush=True)
+
+    return deferring(report)
