@@ -2,10 +2,12 @@
 and fingerprints of texts."""
 
 from hashlib import sha256
-
-import numpy as np
+from typing import TYPE_CHECKING
 
 from simulator.engine.chance import GOLDEN
+
+if TYPE_CHECKING:
+    import numpy as np
 
 SLOTS = 16_384
 _KAFKA_SEED = 0x9747B28C
@@ -13,8 +15,10 @@ _MURMUR, _LCG = 0x5BD1E995, 2862933555777941757
 _WORD, _LONG = 0xFFFFFFFF, 0xFFFFFFFFFFFFFFFF
 
 
-def bits(key: int, indices: np.ndarray) -> np.ndarray:
+def bits(key: int, indices: "np.ndarray") -> "np.ndarray":
     """engine.chance.bits of every index: uint64[n]."""
+    import numpy as np  # the protocols that use the other hashes start faster without it
+
     z = np.uint64(key) + (indices.astype(np.uint64) + np.uint64(1)) * np.uint64(GOLDEN)
     z = (z ^ (z >> np.uint64(30))) * np.uint64(0xBF58476D1CE4E5B9)
     z = (z ^ (z >> np.uint64(27))) * np.uint64(0x94D049BB133111EB)

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from simulator.runs.management.simulation_inputs import LOAD_BALANCER, Inputs
 from simulator.scenarios.trace_calibration import calibration_report
+from simulator.scenarios.warnings import setup_warnings
 
 if TYPE_CHECKING:  # only a load balancer's advice needs these, and they load NumPy and two systems
     from simulator.importers import logs, proxies
@@ -76,6 +77,8 @@ def advice_for(inputs: Inputs) -> Advice:
             calibration = str(traces["sentence"])
             warnings += [calibration] * (not traces["trusted"])
         return Advice(warnings, calibration, None, None, None, None, [], traces=traces)
+    if not (document.proxy or inputs.setup or inputs.preset or inputs.log or replayed):  # nothing for the importers to report
+        return Advice(list(dict.fromkeys(map(str, setup_warnings(document)))), None, None, None, None, None, [])
     return _load_balancer_advice(inputs, replayed, warnings, calibration)
 
 
