@@ -13,6 +13,7 @@ from simulator.python_api.arguments import ActionLike, Options
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table, flattened
+from simulator.runs.kernels import compile_on_demand
 from simulator.runs.management.commands.simulate import read_as
 from simulator.runs.management.simulation_advice import advice_for
 from simulator.runs.told import told
@@ -188,7 +189,7 @@ def simulate(scenario: Source, options: Options | None = None, *, seed: int | No
     """Run a scenario to its end. The arguments are those of `load_scenario`; `progress` gets simulated nanoseconds."""
     loaded = load_scenario(scenario, options, seed=seed, actions=actions, objective=objective)
     inputs = loaded.inputs
-    with user_errors():
+    with user_errors(), compile_on_demand():
         playing = _prepare(loaded)
         summary = play.finish(playing, progress and (lambda: progress(playing.now_ns, loaded.document.duration_ns)))
         summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
@@ -198,4 +199,5 @@ def simulate(scenario: Source, options: Options | None = None, *, seed: int | No
 
 
 def _prepare(scenario: Scenario) -> play.Playing:
-    return play.prepare(scenario.document, scenario.seed, scenario.journal, scenario.recordings)
+    with compile_on_demand():
+        return play.prepare(scenario.document, scenario.seed, scenario.journal, scenario.recordings)

@@ -86,10 +86,12 @@ def _labels(lanes: Sequence["Scenario"]) -> list[str]:
 
 def _play(scenario: "Scenario", label: str, max_bytes: int) -> Lane:
     from simulator.runs import codec
+    from simulator.runs.kernels import compile_on_demand
     from simulator.scenarios import play
 
     document = scenario.document
-    playing = play.prepare(document, scenario.seed, scenario.journal, scenario.recordings)
+    with compile_on_demand():
+        playing = play.prepare(document, scenario.seed, scenario.journal, scenario.recordings)
     payloads, size = [], 0
     for segment in playing.segments():
         payloads.append(codec.pack(segment))
