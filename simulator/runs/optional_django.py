@@ -26,6 +26,15 @@ def gettext(message: str) -> str:
     return translation.gettext(message)
 
 
+def ngettext(singular: str, plural: str, number: int) -> str:
+    """The form for `number` in the active language."""
+    if not is_set_up():
+        return singular if number == 1 else plural
+    from django.utils import translation
+
+    return translation.ngettext(singular, plural, number)
+
+
 def get_language() -> str | None:
     """The code of the active language, or None if there is none."""
     if not is_set_up():

@@ -3,11 +3,9 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import cast
 
-from django.utils.translation import ngettext
-
 from simulator.importers import proxies
 from simulator.runs.experiments.data import CellData, ExperimentData, latency_facts
-from simulator.runs.optional_django import gettext
+from simulator.runs.optional_django import gettext, ngettext
 from simulator.runs.told import said
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.experiments import verdicts

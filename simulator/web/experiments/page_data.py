@@ -6,9 +6,8 @@ Where the system's own metrics are estimated, a row is {"title", "done", "seeds"
 """
 
 from django.utils.formats import number_format
-from django.utils.translation import ngettext
 
-from simulator.runs.optional_django import gettext as _
+from simulator.runs.optional_django import gettext as _, ngettext
 
 UNFINISHED = ("queued", "running")
 SHORT = 6
