@@ -11,7 +11,7 @@ from dataclasses import dataclass
 
 @dataclass
 class Budget:
-    """The work that may still be interpreted. 1 is the largest run that a system interprets: about as long as compiling takes."""
+    """The work that may still be interpreted. 1 is the largest run that a system interprets, which takes less time than compiling."""
 
     on_compile: Callable[[], None]
     left: float = 1.0

@@ -1,10 +1,11 @@
 """The four legs of a quorum operation, and how long each takes: W, A, R, S of Bailis et al., VLDB 2012, section 4."""
 
-from typing import NamedTuple
-
-import numpy as np
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.parts.options import ConstantDelay, Delay, MixedDelay, UniformDelay
+
+if TYPE_CHECKING:
+    import numpy as np
 
 
 class Quorums(NamedTuple):
@@ -19,8 +20,10 @@ class Quorums(NamedTuple):
     response: Delay
 
 
-def beyond(delay: Delay, ms: np.ndarray) -> np.ndarray:
+def beyond(delay: Delay, ms: "np.ndarray") -> "np.ndarray":
     """The chance that a message takes longer than each of `ms`."""
+    import numpy as np  # a run needs only `Quorums`, and starts faster without it
+
     if isinstance(delay, ConstantDelay):
         return (ms < delay.delay_ms).astype(float)
     if isinstance(delay, UniformDelay):

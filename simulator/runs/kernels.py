@@ -5,7 +5,7 @@ from contextlib import AbstractContextManager
 
 from simulator.engine.deferred_compilation import deferring
 
-NOTICE = "Compiling the simulation kernel, which can take a few minutes. It is cached for later runs."
+NOTICE = "Compiling the simulation kernel, which takes between 15 seconds and a few minutes. It is cached for later runs."
 
 
 def compile_on_demand() -> AbstractContextManager[None]:
