@@ -10,7 +10,8 @@ from simulator.engine.faults import joined
 from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
-from simulator.scenarios.wants import one_of
+from simulator.scenarios.option_paths import suggesting, wrong_choice
+from simulator.scenarios.spelling import similar
 
 NODE = re.compile(r"(.+)-(0|[1-9]\d{0,8})", re.ASCII)
 MESSAGE = re.compile(r"0|[1-9]\d{0,15}", re.ASCII)
@@ -46,7 +47,9 @@ def check_action(facts: System, options, raw: dict, duration_ns: int, others: It
     try:
         params = check_params(spec, raw.get("params", {}))
     except ActionRefused as refused:
-        raise Mistake(f"{field}.{refused.field}", Phrase("{field}: {said}", field=field, said=Phrase(refused.template, **refused.values))) from None
+        name, known = refused.field.removeprefix("params."), [param.name for param in spec.params]
+        said = suggesting(Phrase(refused.template, **refused.values), [] if name in known else similar(name, known))
+        raise Mistake(f"{field}.{refused.field}", Phrase("{field}: {said}", field=field, said=said)) from None
     _check_groups(facts, options, raw, params, others, f"{field}.params.groups")
     return Action(raw["at_ns"], spec.kind, raw.get("target", ""), params)
 
@@ -71,7 +74,7 @@ def _spec(facts: System, kind: str, field: str) -> ActionSpec:
         sentence = N_("{field}: {kind} is not supported here: {reason}")
         raise Mistake(f"{field}.kind", Phrase(sentence, field=f"{field}.kind", kind=kind, reason=Phrase(facts.refuses[kind])))
     if kind not in kinds:
-        raise Mistake(f"{field}.kind", Phrase(N_("{field} must be {wanted}."), field=f"{field}.kind", wanted=one_of(kinds)))
+        raise Mistake(f"{field}.kind", wrong_choice(f"{field}.kind", kind, kinds))
     return kinds[kind]
 
 

@@ -9,6 +9,8 @@ from pydantic import BaseModel, ValidationError
 from simulator.engine.words import N_
 from simulator.parts.option_error import OptionError
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.option_paths import choices_of, option_paths, unknown_field, wrong_choice, wrong_value
+from simulator.scenarios.spelling import similar
 from simulator.scenarios.wants import at, chosen, one_of, schema_of, tags, wants
 
 MAX_BYTES = 512 * 1024
@@ -160,22 +162,28 @@ def _wrong(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
     root, tree = found
     field = dotted(path, prefix)
     schema = at(root, root, path, tree)
-    return Mistake(field, Phrase(N_("{field} must be {wanted}."), field=field or "document", wanted=wants(schema, root)))
+    given, choices = problem.get("input"), choices_of(schema, root)
+    meant = [] if not isinstance(given, str) else [given] if given in choices else similar(given, choices)
+    if "discriminator" in schema:  # a name where its object belongs
+        meant = [json.dumps({tags(schema)["name"]: one}) for one in meant]
+    return Mistake(field, wrong_value(field or "document", wants(schema, root), [one for one in meant if one != given]))
 
 
 def _missing(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
     root, tree = found
     field = dotted(path, prefix)
     wanted = wants(at(root, root, path, tree), root)
-    return Mistake(field, Phrase(N_("{field} is missing: it must be {wanted}."), field=field, wanted=wanted))
+    given, valid = problem.get("input"), at(root, root, path[:-1], tree).get("properties", {})
+    unknown = {key: None for key in given if key not in valid} if isinstance(given, dict) else None
+    return Mistake(field, _missing_field(field, wanted, str(problem["loc"][-1]), unknown))
 
 
 def _unknown(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
     root, tree = found
     owner = path[:-1] if path and path[-1] == problem["loc"][-1] else path
     field = dotted((*owner, problem["loc"][-1]), prefix)
-    names = ", ".join(at(root, root, owner, tree).get("properties", {})) or "-"
-    return Mistake(field, Phrase(N_("Unknown field {field}. Valid fields: {names}."), field=field, names=names))
+    names = list(at(root, root, owner, tree).get("properties", {}))
+    return Mistake(field, unknown_field(field, (*owner, problem["loc"][-1]), names, option_paths(root, tree)))
 
 
 def _tag(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
@@ -183,8 +191,19 @@ def _tag(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
     schema = at(root, root, path, tree)
     name = tags(schema)["name"]
     field = dotted((*path, name), prefix)
-    template = N_("{field} is missing: it must be {wanted}.") if "not_found" in problem["type"] else N_("{field} must be {wanted}.")
-    return Mistake(field, Phrase(template, field=field, wanted=one_of(sorted(schema["discriminator"]["mapping"]))))
+    choices = sorted(schema["discriminator"]["mapping"])
+    if "not_found" in problem["type"]:
+        return Mistake(field, _missing_field(field, one_of(choices), name, problem.get("input")))
+    return Mistake(field, wrong_choice(field, problem["ctx"]["tag"], choices))
+
+
+def _missing_field(field: str, wanted: Phrase, name: str, given) -> Phrase:
+    """given: the object that lacks `name`, and may have it under a misspelt key."""
+    misspelt = [key for key in given if similar(key, [name])] if isinstance(given, dict) else []
+    if not misspelt:
+        return Phrase(N_("{field} is missing: it must be {wanted}."), field=field, wanted=wanted)
+    return Phrase(N_("{field} is missing: it must be {wanted}. Did you mean {name} instead of {misspelt}?"),
+                  field=field, wanted=wanted, name=name, misspelt=misspelt[0])
 
 
 def _own_words(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:

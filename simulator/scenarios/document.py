@@ -14,6 +14,7 @@ from simulator.scenarios.checked import check_stored_size, checked, dotted, load
 from simulator.scenarios.content import (  # noqa: F401  some are only passed on
     Beat, Hints, Label, Lane, Line, Lines, Part, Points, Prose, Proses, ScheduledAction, Turn, in_language, localized_lanes)
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.option_paths import wrong_choice
 from simulator.scenarios.positions import Positions
 from simulator.scenarios.proxy_origin import ProxyOrigin
 from simulator.scenarios.size import check_size
@@ -133,7 +134,7 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
     """
     document = checked(ScenarioDocument, loaded(raw))
     if find_system(document.system) is None:
-        raise Mistake("system", Phrase(N_("{field} must be {wanted}."), field="system", wanted=one_of(registered())))
+        raise Mistake("system", wrong_choice("system", document.system, registered()))
     if document.warm_up_ns >= document.duration_ns:
         raise Mistake("warm_up_s", N_("warm_up_s must be shorter than duration_s."))
     if document.objective is not None and document.facts.kernel != "traffic" and document.facts.replicate is None:

@@ -17,6 +17,8 @@ from simulator.scenarios.recordings.current import MAX_WORKERS, CurrentSetup
 from simulator.scenarios.recordings.recording import Recording
 from simulator.importers.logs.replay import SERVERS_AT_MOST, readable, scenario
 from simulator.importers.logs.upstream_rows import as_asked, for_upstream
+from simulator.scenarios.option_paths import suggesting
+from simulator.scenarios.spelling import similar
 from simulator.systems.load_balancer.strategies import strategies
 
 __all__ = ["OF_LINES", "CurrentSetup", "Limits", "Mapping", "Preview", "Recording", "figures", "formats", "parse_mapping", "preview",
@@ -72,7 +74,8 @@ def _checked(current: CurrentSetup | None) -> CurrentSetup | None:
     if current.workers is not None and not 1 <= current.workers <= MAX_WORKERS:
         raise Mistake("workers", Phrase(N_("workers must be an integer between 1 and {most:,}."), most=MAX_WORKERS))
     if current.strategy is not None and current.strategy not in strategies():
-        raise Mistake("strategy", Phrase(N_("strategy must be one of: {names}."), names=", ".join(sorted(strategies()))))
+        sentence = Phrase(N_("strategy must be one of: {names}."), names=", ".join(sorted(strategies())))
+        raise Mistake("strategy", suggesting(sentence, similar(current.strategy, strategies())))
     return current
 
 

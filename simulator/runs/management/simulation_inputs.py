@@ -20,6 +20,7 @@ from simulator.runs.runs.documents import checked_journal, recordings_in
 from simulator.scenarios.checked import loaded
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, parse, with_config
 from simulator.scenarios.slo_text import parse_slo
+from simulator.scenarios.spelling import did_you_mean
 
 if TYPE_CHECKING:  # the importers load NumPy and two systems, so they are imported only for the options that need them
     from simulator.importers import logs, proxies
@@ -188,5 +189,5 @@ def _with_preset(document: ScenarioDocument, key: str) -> ScenarioDocument:
     if not presets:
         raise CommandError(f"--preset applies to load balancer scenarios, and this one is of the system {document.system}.")
     if key.lower() not in presets:
-        raise CommandError(f"There is no preset {key}. The presets are: {', '.join(presets)}.")
+        raise CommandError(f"There is no preset {key}. The presets are: {', '.join(presets)}. {did_you_mean(key, presets)}".rstrip())
     return with_config(document, presets[key.lower()].config)
