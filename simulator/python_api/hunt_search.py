@@ -1,7 +1,7 @@
 """Spreads the seeds of a hunt over local cores. The result does not depend on how they are divided."""
 
 import json
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import lru_cache
 from time import process_time
 from typing import cast
@@ -43,14 +43,16 @@ def search_seeds(document: ScenarioDocument, seeds: range, model: str = "", jobs
     return cast(Tally, tally)
 
 
-def shrink(document: ScenarioDocument, tally: Tally) -> Shrinking | None:
-    """The minimal fault schedule of the earliest violation, or None if there is no violation."""
+def shrink(document: ScenarioDocument, tally: Tally, attempted: Callable[[int], None] | None = None) -> Shrinking | None:
+    """The minimal fault schedule of the earliest violation, or None if there is no violation. `attempted` gets the attempts so far."""
     earliest = cast(list[dict[str, object]], tally["earliest"])
     if not earliest:
         return None
     shrinking = minimization.begin(document, cast(int, earliest[0]["seed"]), str(earliest[0]["property"]))
     while shrinking["state"] not in minimization.OVER:
         shrinking = minimization.step(document, shrinking)
+        if attempted:
+            attempted(shrinking["tried"])
     return cast(Shrinking, shrinking)
 
 

@@ -51,13 +51,13 @@ class Command(BaseCommand):
         except OSError as trouble:
             raise CommandError(f"{trouble.filename}: {trouble.strerror}.", returncode=2) from None
         answers = [verdicts.shown(one) | verdicts.judgement(one, models or ()) for one in found]
-        self.stdout.write(_json(answers) if json else self._text(answers))
+        self.stdout.write(self._output(answers, json))
         code = _code(answers)
         if code:
             sys.exit(code)
 
-    def _text(self, answers: list[dict]) -> str:
-        return "\n".join(line for answer in answers for line in _lines(answer))
+    def _output(self, answers: list[dict], as_json: bool) -> str:
+        return _json(answers) if as_json else "\n".join(line for answer in answers for line in _lines(answer))
 
 
 def _texts(file: str) -> list:

@@ -1,0 +1,115 @@
+"""Options that several commands share, and the syntax of --vary and of option sets."""
+
+import json
+import os
+import re
+from argparse import ArgumentParser
+from collections.abc import Mapping
+from pathlib import Path
+
+from django.core.management.base import CommandError
+
+TOKEN_VARIABLE = "DISTVIZ_TOKEN"
+_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|.', re.DOTALL)
+
+
+def add_inputs(parser: ArgumentParser) -> None:
+    """The options with which `simulate` builds a scenario."""
+    group = parser.add_argument_group("scenario options, as for simulate")
+    group.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=(
+        "override an option in every run, e.g. arrivals.rate_per_s=200; see `list options`"))
+    group.add_argument("--servers", metavar="N", help="the number of a load balancer's servers; +N adds some and -N removes some")
+    group.add_argument("--objective", metavar="SLO", help='the SLO, e.g. "p99 <= 300 ms, at most 0.1 %% errors"')
+    group.add_argument("--preset", metavar="KEY", help="use a product's defaults: nginx, haproxy, envoy, alb or nlb")
+    group.add_argument("--proxy-config", metavar="FILE", help="take the load balancer from an NGINX, HAProxy or Envoy configuration")
+    group.add_argument("--upstream", metavar="NAME", help="the upstream, backend or cluster to simulate, if the file has several")
+    group.add_argument("--recording", metavar="FILE", help="a request log to replay")
+    group.add_argument("--mapping", metavar="JSON", help="the log's column mapping (default: detected)")
+    group.add_argument("--today", type=int, metavar="SERVERS", help="the number of servers that handled the logged traffic")
+    group.add_argument("--workers", type=int, metavar="N", help="how many requests each of those servers processes at the same time")
+    group.add_argument("--today-strategy", metavar="NAME", help="the strategy that balanced the logged traffic")
+
+
+def add_workers(parser: ArgumentParser) -> None:
+    """The options that say where the work is done."""
+    parser.add_argument("--jobs", type=int, metavar="N", help="number of processes (default: one per core); the result is the same")
+    parser.add_argument("--server", metavar="URL", help="use the workers of this distviz server; the result is the same")
+    parser.add_argument("--token", help=f"API token for --server (default: ${TOKEN_VARIABLE}, which other users cannot see)")
+
+
+def workers(options: Mapping[str, object]) -> tuple[int | None, str | None, str | None]:
+    """The values of --jobs, --server and the token."""
+    from simulator.python_api.pool import MAX_JOBS
+
+    jobs, server, token = (options.get(name) for name in ("jobs", "server", "token"))
+    if isinstance(jobs, int) and not 1 <= jobs <= MAX_JOBS:
+        raise CommandError(f"--jobs must be from 1 to {MAX_JOBS}.")
+    if server is None:
+        if token is not None:
+            raise CommandError("--token is for a server. Add --server URL.")
+        return jobs if isinstance(jobs, int) else None, None, None
+    if jobs is not None:
+        raise CommandError("--jobs sets the number of local processes, so it cannot be combined with --server.")
+    return None, str(server), str(token or os.environ.get(TOKEN_VARIABLE, "")) or None
+
+
+def add_output(parser: ArgumentParser, purpose: str) -> None:
+    """Let the command take --output FILE and --force."""
+    parser.add_argument("-o", "--output", metavar="FILE", help=purpose)
+    parser.add_argument("--force", action="store_true", help="replace that file if it exists")
+
+
+def output_path(options: Mapping[str, object]) -> Path | None:
+    """The file of --output. Call this before the work, so that no result is lost to a wrong path."""
+    if options.get("output") is None:
+        return None
+    path = Path(str(options["output"]))
+    if options["output"] == "-" or path.is_dir():
+        raise CommandError(f"--output needs the name of a file, not {'-' if options['output'] == '-' else 'a folder'}.")
+    if not path.parent.is_dir():
+        raise CommandError(f"--output: the folder {path.parent} does not exist.")
+    if path.exists() and not options.get("force"):
+        raise CommandError(f"{path} exists. Add --force to replace it.")
+    if not os.access(path if path.exists() else path.parent, os.W_OK):
+        raise CommandError(f"--output: {path} cannot be written.")
+    return path
+
+
+def texts(options: Mapping[str, object], name: str) -> list[str]:
+    """The values of an option that may be repeated."""
+    given = options.get(name)
+    return [str(value) for value in given] if isinstance(given, list | tuple) else []
+
+
+def varied(options: Mapping[str, object]) -> dict[str, list[str]]:
+    """The values of every --vary KEY=A,B by key, as they were typed."""
+    found: dict[str, list[str]] = {}
+    for pair in texts(options, "vary"):
+        key, _, rest = pair.partition("=")
+        values = split_commas(rest)
+        if not key or not all(values):
+            raise CommandError(f"--vary expects KEY=A,B (e.g. arrivals.rate_per_s=100,200), not {pair}.")
+        if key in found or len(set(values)) < len(values):
+            raise CommandError(f"--vary has {key} twice." if key in found else f"--vary {key} has the same value twice.")
+        found[key] = values
+    return found
+
+
+def split_commas(text: str) -> list[str]:
+    """Split at the commas that are outside JSON strings, lists and objects."""
+    parts, depth = [""], 0
+    for token in _TOKEN.findall(text):
+        depth += (token in ("[", "{")) - (token in ("]", "}"))
+        if token == "," and depth <= 0:
+            parts.append("")
+        else:
+            parts[-1] += token
+    return [part.strip() for part in parts]
+
+
+def value_of(text: str) -> object:
+    """JSON, or else the text itself."""
+    try:
+        return json.loads(text)
+    except (ValueError, RecursionError):
+        return text

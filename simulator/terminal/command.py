@@ -1,0 +1,124 @@
+"""What the terminal's commands share: screens, the progress bar, Ctrl-C, error messages and the commands that they suggest."""
+
+import os
+import re
+import shlex
+import sys
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import NoReturn
+
+from django.core.management.base import BaseCommand, CommandError, CommandParser, DjangoHelpFormatter
+
+from simulator.scenarios.spelling import did_you_mean
+from simulator.terminal.progress import Progress
+from simulator.terminal.screen import Screen, wants_no_color
+
+INTERRUPTED = 130
+BROKEN_PIPE = 141
+EXIT_CODES = """exit codes:
+  0    finished, whatever the result
+  1    invalid input, or an error
+  2    invalid command line
+  130  interrupted"""
+INPUT_OPTIONS = ("recording", "mapping", "today", "workers", "today_strategy", "proxy_config", "upstream", "preset", "pairs", "servers",
+                 "objective")
+"""The options that build a scenario, by the names of `simulation_inputs.Options`."""
+_ALL_KEYS = re.compile(r"(?P<sentence>(?P<name>.*) is neither a file nor the key of a built-in scenario\.) The keys are: (?P<keys>.*)\.")
+_INVALID_CHOICE = re.compile(r"invalid choice: '?(?P<name>.*?)'? \(choose from (?P<choices>.*)\)")
+_UNKNOWN_FLAG = re.compile(r"unrecognized arguments: .*?(?P<name>--[\w-]+)")
+
+
+class TerminalCommand(BaseCommand):
+    """The base of every command here. While it runs, `options` has its command line and `progress` its bar."""
+
+    requires_system_checks = []
+    epilog = ""
+    """The end of --help, with its line breaks. A command that has one is new, and also takes options between its arguments."""
+    options: Mapping[str, object]
+    screen: Screen
+    progress: Progress
+
+    def create_parser(self, prog_name: str, subcommand: str, **keywords: object) -> CommandParser:
+        """A parser that suggests the nearest option or choice."""
+        parser = super().create_parser(prog_name, subcommand, **keywords)
+        if self.epilog:
+            parser.epilog, parser.formatter_class, parser.parse_args = self.epilog, _HelpFormatter, parser.parse_intermixed_args
+        fail = parser.error
+
+        def error(message: str) -> NoReturn:
+            if found := _INVALID_CHOICE.search(message):
+                hint = did_you_mean(found["name"], re.findall(r"[\w-]+", found["choices"]))
+            else:
+                found = _UNKNOWN_FLAG.search(message)
+                hint = did_you_mean(found["name"], re.findall(r"--[\w-]+", parser.format_usage())) if found else ""
+            raise fail(f"{message}. {hint}" if hint else message)
+
+        parser.error = error
+        return parser
+
+    def run_from_argv(self, argv: list[str]) -> None:
+        """End without a traceback on Ctrl-C, and when the reader of a pipe has gone."""
+        try:
+            super().run_from_argv(argv)
+            sys.stdout.flush()
+        except KeyboardInterrupt:
+            self.stderr.write("\nInterrupted." if self.stderr.isatty() else "Interrupted.", style_func=str)
+            sys.exit(INTERRUPTED)
+        except BrokenPipeError:
+            os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes once more when it exits
+            sys.exit(BROKEN_PIPE)
+
+    def execute(self, *args: object, **options: object) -> object:
+        """Run the command. On a terminal, an error is shortened and made safe to show."""
+        self.options = options | {"no_color": options.get("no_color") or (wants_no_color() and not options.get("force_color"))}
+        try:
+            return super().execute(*args, **self.options)
+        except CommandError as error:
+            screen = Screen.of(self.stderr)
+            if screen.is_terminal:
+                error.args = ("\n".join(map(screen.safe, self._shortened(str(error)).split("\n"))),)
+            raise
+
+    def start(self) -> Progress:
+        """Look at the streams, which `execute` has set by now. Returns the progress bar to enter."""
+        no_color = bool(self.options["no_color"])
+        self.screen, self.progress = Screen.of(self.stdout, no_color), Progress(self.stderr, no_color)
+        return self.progress
+
+    def say(self, line: str) -> None:
+        """Write a line that is no error to standard error."""
+        self.progress.close()
+        self.stderr.write(Screen.of(self.stderr).safe(line), style_func=str)
+
+    def flags(self, *names: str) -> list[str]:
+        """The words that repeat those of the options `names` that were given."""
+        words: list[str] = []
+        for name in names:
+            given = self.options.get(name)
+            for value in given if isinstance(given, list | tuple) else [] if given in (None, "") else [given]:
+                flag = "--set" if name == "pairs" else f"--{name.replace('_', '-')}"
+                words += [f"{flag}={value}"] if str(value).startswith("-") and value != "-" else [flag, str(value)]
+        return words
+
+    def _shortened(self, message: str) -> str:
+        found = _ALL_KEYS.match(message)
+        if not found:
+            return message
+        hint = did_you_mean(found["name"], found["keys"].split(", "), partial=True)
+        return "\n".join(filter(None, [found["sentence"], hint, f"To see all keys: {command_line(['list', *self.flags('systems')])}"]))
+
+
+class _HelpFormatter(DjangoHelpFormatter):
+    def _fill_text(self, text: str, width: int, indent: str) -> str:
+        return text if "\n" in text else super()._fill_text(text, width, indent)
+
+
+def command_line(words: Iterable[str]) -> str:
+    """A command to type, which starts the way that this one was started."""
+    script = Path(sys.argv[0])
+    if script.name not in ("manage.py", "__main__.py") or (script.name == "__main__.py" and script.parent.name != "distviz"):
+        return shlex.join(["distviz", *words])
+    python = Path(sys.executable)
+    shown = python.relative_to(Path.cwd()) if python.parent.is_relative_to(Path.cwd()) and python.parent != Path.cwd() else python
+    return shlex.join([str(shown), *([sys.argv[0]] if script.name == "manage.py" else ["-m", "distviz"]), *words])

@@ -1,0 +1,71 @@
+"""The report of `hunt` on a terminal."""
+
+from simulator.scenarios.document import ScenarioDocument
+from simulator.terminal.fields import Fields
+from simulator.terminal.page import Figure, Page, Styled, Tone
+from simulator.terminal.run_report import action_text, write_context, write_findings
+from simulator.terminal.run_verdict import Finding, invariant_sentence, violation_detail
+from simulator.terminal.units import counted, moment, number, percent, quantity
+
+
+def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fields) -> Finding:
+    """Write everything about a hunt and return its verdict. found: what --json prints."""
+    findings = _findings(document, found)
+    write_findings(page, findings)
+    write_context(page, document, f"seed {seeds[0]}" if len(seeds) == 1 else f"seeds {seeds[0]} to {seeds[-1]}")
+    _checks(page, document, found)
+    low, high = (percent(end) if isinstance(end, int | float) else "" for end in found.items("interval"))
+    page.section("Search")
+    page.figures([Figure("Seeds", number(found.number("done"))), Figure("Failing seeds", number(found.number("violations"))),
+                  Figure("Violation rate", percent(found.number("rate")), f"95 % CI: {low} to {high}"),
+                  Figure("Fault rate", quantity(Fields(document.config).get("nemesis.rate_per_s"), "1/s")),
+                  Figure("Events", number(found.number("events")))])
+    if found.part("shrunk"):
+        _schedule(page, found.part("shrunk"))
+    return findings[0]
+
+
+def _findings(document: ScenarioDocument, found: Fields) -> list[Finding]:
+    seeds, model = counted(found.count("done"), "seed"), found.text("model")
+    if earliest := found.rows("earliest"):
+        key, seed, at = earliest[0].text("property"), earliest[0].text("seed"), moment(earliest[0].number("at_ns"))
+        what = f"Consistency model {model}" if model else "Invariant"
+        return [Finding(Tone.BAD, f"{what} violated in {number(found.number('violations'))} of {seeds}."),
+                Finding(Tone.BAD, f"Failing seed {seed}, at {at}: {invariant_sentence(document, key)}", violation_detail(earliest[0]))]
+    checks = [one for one in document.facts.properties if one.applies(document.options)]
+    if not model and not any(one.always for one in checks):
+        return [Finding(Tone.WARNING, f"Nothing was checked in {seeds}: this setup has no invariants.")]
+    missed = sum(not (one.always or found.part("reached").count(one.key)) for one in checks)
+    verdict = Finding(Tone.GOOD, f"No violation of {model} in {seeds}." if model else f"No invariant violated in {seeds}.")
+    untested = Finding(Tone.WARNING, f"{counted(missed, 'coverage check')} never reached, so a bug there would not have been found.")
+    return [verdict, untested] if missed else [verdict]
+
+
+def _checks(page: Page, document: ScenarioDocument, found: Fields) -> None:
+    checks = [one for one in document.facts.properties if one.applies(document.options)]
+    violated, reached = found.part("properties"), found.part("reached")
+    if not found.text("model"):
+        page.section("Invariants")
+        page.checks((Tone.BAD, one.sentence, Styled(f"violated in {counted(violated.count(one.key), 'seed')}", "red"))
+                    if violated.count(one.key) else (Tone.GOOD, one.sentence, "") for one in checks if one.always)
+    page.section("Coverage checks")
+    page.checks((Tone.GOOD, one.sentence, f"in {counted(reached.count(one.key), 'seed')}") if reached.count(one.key)
+                else (Tone.WARNING, one.sentence, "not reached") for one in checks if not one.always)
+
+
+def _schedule(page: Page, shrunk: Fields) -> None:
+    state, actions = shrunk.text("state"), shrunk.rows("actions")
+    page.section(f"{'Reduced' if state == 'exhausted' else 'Minimal'} fault schedule of seed {shrunk.text('seed')}")
+    if state == "lost":
+        page.prose("None: the violation does not recur when the faults are replayed without the nemesis.")
+        return
+    size = f"{len(actions)} of {counted(len(shrunk.items('schedule')), 'action')}, after {counted(shrunk.count('tried'), 'attempt')}."
+    page.prose(Styled("The violation needs no fault." if not actions else f"{size} It may not be minimal." if state == "exhausted"
+                      else f"{size} Without any one of them, the violation does not occur.", "dim"))
+    violation = shrunk.part("breach")
+    page.table((), [*((_time(action), action_text(action)) for action in actions),
+                    (Styled(_time(violation), "red"), Styled(f"Violation: {violation_detail(violation)}", "red"))], "><")
+
+
+def _time(row: Fields) -> str:
+    return f"{row.count('at_ns') / 1e9:,.6f} s"

@@ -1,0 +1,63 @@
+"""Turns the lanes and --vary options of `compare` into option sets."""
+
+from collections.abc import Mapping, Sequence
+from itertools import product
+from math import prod
+
+from django.core.management.base import CommandError
+
+from simulator.scenarios.document import ScenarioDocument
+from simulator.terminal.arguments import split_commas, value_of
+
+MAX_LANES = 4
+CURRENT = "current"
+Options = dict[str, object]
+
+
+def lanes_of(document: ScenarioDocument, words: Sequence[str], varied: Mapping[str, Sequence[str]],
+             suggesting: ScenarioDocument) -> dict[str, Options]:
+    """The options of each lane by its label: every combination of `words` and `varied`, or else the lanes that `suggesting` has.
+
+    A single lane is compared with the unchanged scenario.
+    """
+    if not words and not varied:
+        if not suggesting.compare:
+            raise CommandError("This scenario suggests no comparison. Name 2 to 4 strategies or option sets, or add --vary KEY=A,B.")
+        return {lane["title"]: lane["config"] for lane in suggesting.lanes("en")}
+    if len(set(words)) < len(words):
+        raise CommandError(f"The lane {next(word for word in words if words.count(word) > 1)} is named twice.")
+    axes = [[(word, _named(document, word)) for word in words]] * bool(words)
+    axes += [[(_label(key, text), _option(document, key, text)) for text in values] for key, values in varied.items()]
+    if (count := prod(map(len, axes))) > MAX_LANES:
+        raise CommandError(f"A comparison has at most {MAX_LANES} lanes, and this one would have {count}. For more, use experiment.")
+    lanes = {", ".join(label for label, _options in lane): {key: value for _label, options in lane for key, value in options.items()}
+             for lane in product(*axes)}
+    if list(lanes) == [CURRENT]:
+        raise CommandError("Name another lane to compare the current setup with.")
+    return lanes if count > 1 else {CURRENT: {}, **lanes}
+
+
+def _named(document: ScenarioDocument, word: str) -> Options:
+    """KEY=VALUE,KEY=VALUE, or the name of a strategy or, in a system without strategies, of a planted bug."""
+    if word == CURRENT:
+        return {}
+    if "=" not in word:
+        return {"strategy.name" if document.system == "load_balancer" else "faulty": word}
+    pairs = [pair.partition("=") for pair in split_commas(word)]
+    if not all(key and equals for key, equals, _text in pairs):
+        raise CommandError(f"A lane is a name or KEY=VALUE,KEY=VALUE, not {word}. For several values of one option, use --vary {word}.")
+    return {path: value for key, _equals, text in pairs for path, value in _option(document, key, text).items()}
+
+
+def _option(document: ScenarioDocument, key: str, text: str) -> Options:
+    """For a load balancer, `strategy` may be a name and `servers` a number, as with --servers."""
+    if document.system == "load_balancer" and key == "servers" and not text.startswith("["):
+        from simulator.runs.management.proxy_terms import resized
+
+        return {key: resized(document, text).config[key]}
+    is_name = document.system == "load_balancer" and key == "strategy" and not text.startswith("{")
+    return {"strategy.name" if is_name else key: value_of(text)}
+
+
+def _label(key: str, text: str) -> str:
+    return text if key in ("strategy", "strategy.name") else f"{key}={text}"

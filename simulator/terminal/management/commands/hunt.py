@@ -1,0 +1,125 @@
+"""`hunt` on all cores or on a server, with a report for terminals, progress bars, --output and --open."""
+
+import json
+from argparse import ArgumentParser
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from django.core.management.base import CommandError
+
+from simulator.runs.management.commands import hunt
+from simulator.terminal.arguments import add_output, add_workers, output_path, workers
+from simulator.terminal.browser import add_open, show
+from simulator.terminal.command import TerminalCommand, command_line
+from simulator.terminal.fields import Fields
+
+if TYPE_CHECKING:
+    from simulator.scenarios.document import ScenarioDocument
+
+Result = dict[str, object]
+
+
+class Command(TerminalCommand, hunt.Command):
+    """Searches seeds for a violation."""
+
+    _seeds: range
+    _from_server: tuple[Result | None] | None
+    _failing: "ScenarioDocument | None"
+    _violation_ns: int
+
+    def add_arguments(self, parser: ArgumentParser) -> None:
+        """See --help."""
+        super().add_arguments(parser)
+        add_workers(parser)
+        add_output(parser, "save the scenario with the minimal fault schedule, for simulate and as a regression test")
+        add_open(parser, "the minimal failing run")
+
+    def handle(self, *args: object, **options: object) -> None:
+        """Print the result, then save and open the failing run."""
+        path = output_path(options)
+        with self.start():
+            super().handle(*args, **options)
+        if self._failing is None:
+            if path or options.get("open"):
+                self.say(f"No seed failed, so there is no run to {'save' if path else 'open'}.")
+            return
+        if path:
+            try:
+                path.write_text(json.dumps(self._failing.document(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+            except OSError as error:
+                raise CommandError(f"{path}: {error.strerror}.") from None
+            self.say(f"Saved the failing scenario as {path}.")
+        if options.get("open"):
+            show(self, self._stage, self._failing.system)
+
+    def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> Result:
+        from simulator.python_api.errors import DistvizError
+        from simulator.python_api.hunt_search import search_seeds
+
+        jobs, server, token = workers(self.options)
+        self._seeds, self._from_server, update = seeds, None, self.progress.step("Searching", "seeds")
+        try:
+            if server is None:
+                return search_seeds(document, seeds, model, jobs, update)
+            from simulator.python_api.remote import remote_hunt
+
+            tally, shrinking = remote_hunt(server, token, document, seeds[0], len(seeds), model, update)
+            self._from_server = (shrinking,)
+            return tally
+        except DistvizError as error:
+            raise CommandError(str(error)) from None
+        except BaseException:
+            self.progress.close()  # the base command may write to standard error
+            raise
+
+    def _shrink(self, document: "ScenarioDocument", tally: Result) -> Result | None:
+        from simulator.python_api.hunt_search import shrink
+
+        try:
+            return self._from_server[0] if self._from_server else shrink(document, tally, self.progress.step("Shrinking", "attempts"))
+        finally:
+            self.progress.close()
+
+    def _output(self, found: Result, document: "ScenarioDocument", as_json: bool) -> str:
+        result = Fields(found)
+        self._failing, self._violation_ns = _failing_run(document, result) if result.part("shrunk") else (None, 0)
+        if as_json or not self.screen.is_terminal:
+            return super()._output(found, document, as_json)
+        from simulator.terminal.hunt_report import write_hunt
+        from simulator.terminal.page import Page
+        from simulator.terminal.run_report import write_ending
+
+        page = Page(self.screen)
+        write_ending(page, write_hunt(page, document, self._seeds, result), self._next())
+        return page.render()
+
+    def _next(self) -> Iterator[tuple[str, str]]:
+        same = ["hunt", str(self.options["scenario"]), *self.flags("pairs", "model", "systems")]
+        if self._failing is None:
+            more = ["--first-seed", str(self._seeds.stop), "--seeds", str(10 * len(self._seeds)), *self.flags("jobs", "server")]
+            yield "Search further seeds:", command_line([*same, *more])
+        elif self.options["output"]:
+            replay = ["simulate", str(self.options["output"]), *self.flags("systems")]
+            yield "Replay the saved scenario; add --open to see it in the browser:", command_line(replay)
+        else:
+            one_seed = [*same, "--first-seed", str(self._failing.seed), "--seeds", "1"]
+            yield "Replay the failing seed and see it in the browser:", command_line([*one_seed, "--open"])
+            yield "Save it as a scenario, for simulate:", command_line([*one_seed, "--output", "minimal.json"])
+
+    def _stage(self) -> str:
+        from simulator.python_api.scenarios import Scenario
+        from simulator.python_api.stage import stage_html
+        from simulator.runs.management.simulation_inputs import Inputs
+
+        assert self._failing is not None
+        return stage_html([Scenario(Inputs(self._failing))], at_ns=self._violation_ns)
+
+
+def _failing_run(document: "ScenarioDocument", found: Fields) -> tuple["ScenarioDocument", int]:
+    """The minimal scenario and the time of its violation. If the violation needs the nemesis itself, the whole failing seed."""
+    from simulator.scenarios.hunts import minimization
+
+    shrunk = found.part("shrunk")
+    if shrunk.part("breach"):
+        return minimization.scheduled(document, dict(shrunk.raw)), shrunk.count("breach.at_ns")
+    return document.model_copy(update={"seed": shrunk.count("seed")}), found.rows("earliest")[0].count("at_ns")

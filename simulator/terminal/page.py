@@ -1,0 +1,203 @@
+"""Lays a report out with Rich. All text is shown literally, and every tone has a mark of its own besides its colour.
+
+Only the terminal's own palette is used, and yellow only for marks, so that a page is readable on light and dark backgrounds.
+"""
+
+from collections.abc import Iterable, Sequence
+from enum import Enum
+from io import StringIO
+from itertools import zip_longest
+from typing import NamedTuple
+
+from rich.cells import cell_len
+from rich.console import Console
+from rich.text import Text
+
+from simulator.terminal.screen import Screen
+
+MARGIN, GAP = 2, 2
+PROSE_WIDTH = 110
+"""Sentences wrap here even if the terminal is wider."""
+_LEAST_TEXT_WIDTH = 20
+
+
+class Tone(Enum):
+    """A mark, its ASCII replacement, and its colour."""
+
+    GOOD = "✓", "+", "green"
+    BAD = "✗", "x", "red"
+    WARNING = "!", "!", "bold yellow"
+    NOTE = "·", "-", "dim"
+
+
+class Styled(NamedTuple):
+    """Text with a Rich style."""
+
+    text: str
+    style: str
+
+
+Cell = str | Styled
+
+
+class Figure(NamedTuple):
+    """A line such as "Failed ..... 12  0.2 %"."""
+
+    label: str
+    value: Cell
+    note: str = ""
+
+
+class Page:
+    """A report that is built from top to bottom. A section without content is left out."""
+
+    def __init__(self, screen: Screen) -> None:
+        self.screen = screen
+        self._console = Console(file=StringIO(), width=screen.width, height=25, color_system="standard" if screen.styled else None,
+                                force_terminal=False, force_jupyter=False, no_color=False, legacy_windows=False)
+        self._has_symbols = screen.is_terminal and screen.can_show("✓✗·█─")
+        self._lines: list[Text] = []
+        self._heading: Text | None = None
+        self._needs_space = screen.is_terminal
+        self._indent = MARGIN if screen.is_terminal else 0
+
+    def __len__(self) -> int:
+        return len(self._lines)
+
+    def render(self) -> str:
+        """The page as text for the screen."""
+        for line in self._lines:
+            line.rstrip()
+        with self._console.capture() as captured:
+            self._console.print(Text("\n").join(self._lines), soft_wrap=True, end="\n\n" if self.screen.is_terminal else "\n")
+        return captured.get()
+
+    def section(self, title: str = "") -> None:
+        """Start a section. Without a title, what follows is set at the margin like the verdict."""
+        self._needs_space = self.screen.is_terminal or bool(self._lines)
+        margin = MARGIN if self.screen.is_terminal else 0
+        self._indent = margin + GAP * bool(title)
+        block = Text("█ ", "cyan") if self._has_symbols else Text("")
+        self._heading = Text.assemble(" " * margin, block, self._text(Styled(title, "bold"))) if title else None
+
+    def space(self) -> None:
+        """Leave an empty line before whatever follows in this section."""
+        self._needs_space = self._needs_space or bool(self._lines)
+
+    def verdict(self, tone: Tone, sentence: str) -> None:
+        """A sentence that stands out."""
+        self.item(tone, Styled(sentence, f"bold {tone.value[2]}" if tone in (Tone.GOOD, Tone.BAD) else "bold"))
+
+    def item(self, tone: Tone, sentence: Cell) -> None:
+        """A sentence after its mark."""
+        self._row([self._mark(tone), self._text(sentence)], [1, self._room(PROSE_WIDTH) - 2], gap=1)
+
+    def prose(self, sentence: Cell, indent: int = 0) -> None:
+        """A paragraph."""
+        self._row([self._text(sentence)], [self._room(PROSE_WIDTH) - indent], indent=indent)
+
+    def code(self, line: Cell, indent: int = 0) -> None:
+        """A line that is never broken, so that it can be copied."""
+        self._add(Text.assemble(" " * (self._indent + indent), self._text(line)))
+
+    def command(self, purpose: str, line: str) -> None:
+        """A command to type, below what it is for."""
+        self.prose(Styled(purpose, "dim"))
+        self.code(line, indent=GAP)
+
+    def checks(self, rows: Iterable[tuple[Tone, str, Cell]]) -> None:
+        """Marked sentences, each with its outcome on the right."""
+        cells = [(self._mark(tone), self._text(sentence), self._text(outcome)) for tone, sentence, outcome in rows]
+        if not cells:
+            return
+        last = min(max(row[2].cell_len for row in cells), self._room() // 2)
+        middle = min(max(row[1].cell_len for row in cells), self._room(PROSE_WIDTH) - last - 4)
+        for mark, sentence, outcome in cells:
+            self._row([mark, sentence, Text(), outcome], [1, middle, 0, last], gap=1)
+
+    def figures(self, figures: Iterable[Figure]) -> None:
+        """Labels, dotted leaders, right-aligned values and notes."""
+        rows = [(self._text(one.label), self._text(one.value), self._text(Styled(one.note, "dim"))) for one in figures]
+        if not rows:
+            return
+        room = self._room(PROSE_WIDTH)
+        values = min(max(10, *(row[1].cell_len for row in rows)), room // 2)
+        notes = min(max(row[2].cell_len for row in rows), room // 4)
+        labels = max(8, min(max(24, *(row[0].cell_len + 3 for row in rows)), room - values - notes - 3))
+        for label, value, note in rows:
+            *above, last = self._wrapped(label, labels - 3)
+            for line in above:
+                self._row([line], [labels])
+            first, *below = self._wrapped(value, values)
+            leader = Text(" " + "." * (labels + values - last.cell_len - first.cell_len - 1) + " ", "dim")
+            self._row([Text.assemble(last, leader, first), note], [labels + values + 1, max(1, room - labels - values - 3)])
+            for line in below:
+                self._row([line], [labels + values + 1], right=[True])
+
+    def table(self, head: Sequence[str], rows: Iterable[Sequence[Cell]], align: str = "") -> None:
+        """`align` has "<" for each column of text and ">" for numbers; by default only the first is text. An empty `head` is not shown.
+
+        If the screen is too narrow, a last column of text moves below its row, and other columns continue in a second table.
+        """
+        body = [[self._text(cell) for cell in row] for row in rows]
+        if body:
+            titles = [self._text(Styled(title, "dim")) for title in head or [""] * len(body[0])]
+            self._table(titles, body, [side == ">" for side in align or "<".ljust(len(titles), ">")])
+
+    def _table(self, head: list[Text], body: list[list[Text]], right: list[bool]) -> None:
+        room = self._room()
+        least = [min(_least_width(title, [row[index] for row in body], right[index]), room) for index, title in enumerate(head)]
+        shown = next(count for count in range(len(head), 0, -1) if count == 1 or sum(least[:count]) + GAP * (count - 1) <= room)
+        if shown < len(head) and right[-1] and len(head) > 2:
+            shown = max(2, min(shown, -(-(len(head) + 1) // 2)))
+            for columns in (range(shown), (0, *range(shown, len(head)))):
+                self._table([head[at] for at in columns], [[row[at] for at in columns] for row in body], [right[at] for at in columns])
+                self.space()
+            return
+        widths = [min(room, max(row[index].cell_len for row in (head, *body))) for index in range(shown)]
+        while sum(widths) + GAP * (shown - 1) > room:
+            widths[max((index for index in range(shown) if widths[index] > least[index]), key=widths.__getitem__)] -= 1
+        if any(head[:shown]):
+            self._row(head[:shown], widths, right)
+        for row in body:
+            self._row(row[:shown], widths, right)
+            for cell in filter(None, row[shown:]):
+                self._row([cell], [room - GAP], indent=GAP)
+
+    def _row(self, cells: Sequence[Text], widths: Sequence[int], right: Sequence[bool] = (), gap: int = GAP, indent: int = 0) -> None:
+        for parts in zip_longest(*map(self._wrapped, cells, widths), fillvalue=Text()):
+            line = Text(" " * (self._indent + indent))
+            for index, (part, width) in enumerate(zip(parts, widths, strict=True)):
+                is_right = index < len(right) and right[index]
+                padding = " " * (width - part.cell_len) if is_right or index < len(widths) - 1 else ""
+                line.append(padding * is_right).append_text(part).append(padding * (not is_right) + " " * gap)
+            self._add(line)
+
+    def _wrapped(self, text: Text, width: int) -> list[Text]:
+        if text.cell_len <= width:
+            return [text]
+        lines = list(text.wrap(self._console, max(2, width), overflow="fold"))
+        for line in lines:
+            line.rstrip()
+        return lines
+
+    def _add(self, line: Text) -> None:
+        self._lines += [Text()] * self._needs_space + ([self._heading] if self._heading else []) + [line]
+        self._needs_space, self._heading = False, None
+
+    def _room(self, most: int | None = None) -> int:
+        return min(self.screen.width, most if most and self.screen.is_terminal else self.screen.width) - self._indent
+
+    def _mark(self, tone: Tone) -> Text:
+        symbol, replacement, colour = tone.value
+        return Text(symbol if self._has_symbols else replacement, colour)
+
+    def _text(self, cell: Cell) -> Text:
+        return Text(self.screen.safe(cell.text), cell.style) if isinstance(cell, Styled) else Text(self.screen.safe(cell))
+
+
+def _least_width(title: Text, cells: list[Text], is_number: bool) -> int:
+    """Titles and text wrap between words, and numbers do not wrap."""
+    longest = max(cell.cell_len for cell in cells)
+    words = [word for text in ([title] if is_number else [title, *cells]) for word in text.plain.split()]
+    return max(longest if is_number else min(longest, _LEAST_TEXT_WIDTH), *map(cell_len, words), 1)

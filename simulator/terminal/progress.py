@@ -1,0 +1,91 @@
+"""A progress bar on standard error. It appears only on a terminal and only once the work has taken a while, and leaves nothing behind."""
+
+import threading
+from typing import Protocol, TextIO, cast
+
+from django.core.management.base import OutputWrapper
+
+from simulator.terminal.screen import Screen, is_dumb
+
+DELAY_S = 0.7
+REDRAW_S = 0.1
+
+
+class Update(Protocol):
+    """Reports how far a step is."""
+
+    def __call__(self, done: int, total: int | None = None, /) -> None:
+        """`total` is None if it is unknown."""
+
+
+class Progress:
+    """A context manager. A thread draws the bar, so that it also moves while a step reports nothing."""
+
+    def __init__(self, stream: OutputWrapper, no_color: bool = False) -> None:
+        self._stream, self._screen = stream, Screen.of(stream, no_color)
+        self._step = ("Loading", "")
+        self._count: tuple[int, int | None] = (0, None)
+        self._over = threading.Event()
+        self._thread = threading.Thread(target=self._draw, daemon=True) if self._screen.is_terminal and not is_dumb() else None
+
+    def __enter__(self) -> "Progress":
+        if self._thread:
+            self._thread.start()
+        return self
+
+    def __exit__(self, *_error: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Erase the bar. Call this before anything else is written."""
+        self._over.set()
+        if self._thread and self._thread.is_alive():
+            self._thread.join()
+
+    def step(self, title: str, unit: str = "") -> Update | None:
+        """Begin a step that counts `unit`. Returns None if there is no bar."""
+        self._step, self._count = (title, unit), (0, None)
+        return self._update if self._thread else None
+
+    def _update(self, done: int, total: int | None = None) -> None:
+        self._count = done, total
+
+    def _draw(self) -> None:
+        if self._over.wait(DELAY_S):
+            return
+        from rich import progress
+        from rich.console import Console
+
+        console = Console(file=cast(TextIO, _Raw(self._stream)), force_terminal=True, force_jupyter=False, force_interactive=True,
+                          color_system="standard" if self._screen.styled else None)
+        columns = (progress.TextColumn("  {task.description}"), progress.BarColumn(complete_style="cyan", pulse_style="cyan"),
+                   progress.TextColumn("{task.fields[count]}"), progress.TextColumn("{task.fields[time]}", style="dim"))
+        with progress.Progress(*columns, console=console, transient=True, auto_refresh=False, redirect_stdout=False,
+                               redirect_stderr=False) as bar:
+            shown, task = None, None
+            while not self._over.is_set():
+                step, (done, total) = self._step, self._count
+                if task is None or step is not shown:  # each step has its own estimate
+                    if task is not None:
+                        bar.remove_task(task)
+                    shown, task = step, bar.add_task(step[0], total=total, completed=done, count="", time="")
+                left_s, elapsed_s = bar.tasks[0].time_remaining, bar.tasks[0].elapsed or 0
+                time = f"{left_s:,.0f} s left" if left_s else f"{elapsed_s:,.0f} s"
+                bar.update(task, total=total, completed=done, count=_count(done, total, step[1]), time=time, refresh=True)
+                self._over.wait(REDRAW_S)
+
+
+class _Raw:
+    """A command's stream without the line ending and the colour that Django adds to each write."""
+
+    def __init__(self, stream: OutputWrapper) -> None:
+        self._stream, self.flush, self.encoding = stream, stream.flush, getattr(stream, "encoding", None)
+
+    def write(self, text: str) -> None:
+        self._stream.write(text, style_func=str, ending="")
+
+
+def _count(done: int, total: int | None, unit: str) -> str:
+    if not total:
+        return f"{done:,} {unit}" if done else ""
+    return f"{done:,} of {total:,} {unit}" if unit else f"{100 * done // total} %"
