@@ -2,6 +2,7 @@
 
 import { urlSeconds } from "../lib/format.js";
 import { EmbeddedFeed } from "./embedded_feed.js";
+import { isInline, startInline } from "./inline_frame.js";
 import { setConceptUrl } from "../lib/concept_links.js";
 
 setConceptUrl(null); // a file has no course beside it
@@ -18,6 +19,9 @@ export function open(start, own) {
     const params = new URLSearchParams({ ...(lang && { lang }), t: urlSeconds(at_ns), ...more });
     return new URL(`#${params}`, location.href);
   };
-  start(document.getElementById("stage"), { ...data, t_ns, asked, address, languages: file.languages, language: file.language, feed: (handlers) => new EmbeddedFeed(file, handlers) }, own);
+  const feed = (handlers) => new EmbeddedFeed(file, handlers);
+  const begin = (more) => start(document.getElementById("stage"), { ...data, t_ns, asked, address, language: file.language, feed, ...more }, own);
+  if (isInline) return startInline(() => begin({ inline: true })); // the language is the browser's, and the theme the notebook's
+  begin({ languages: file.languages });
   addEventListener("hashchange", () => location.reload()); // the user edited the URL or followed a link to another moment
 }

@@ -84,7 +84,7 @@ export function start(root, data, kernel) {
   render(html`<${Stage} desk=${desk} acting=${acting} pictures=${pictures} />`, root);
   startLoop(desk, pictures, feeder);
   listen(document, () => keyTable(desk, acting));
-  keepAddress(desk);
+  if (!data.inline) keepAddress(desk);
   titleFollows(desk);
   const calm = matchMedia("(prefers-reduced-motion: reduce)").matches;
   const why = asked.get("why");
