@@ -61,11 +61,23 @@ def with_cell(document: ScenarioDocument, axes: Sequence[dict], cell: Sequence[i
         path = axis["path"]
         steps = path.split(".")
         config = _laid(config, steps, tidied(axis["values"][index], field, len(steps) + 1), f"axes.{number}.path")
+        if steps[-1] in ("name", "law") and _alternatives_of(document, path):
+            config = _without_foreign_options(document, config, steps[:-1])
     try:
         made = configured(document, config)
         return _with_more(made, actions) if actions else made
     except Mistake as slip:
         raise _elsewhere(slip, f"config.{path}", field) from None
+
+
+def _without_foreign_options(document: ScenarioDocument, config: dict, steps: list[str]) -> dict:
+    """`config` after an axis such as strategy.name chose another alternative at `steps`: without the options that only the former has."""
+    schema, root = _schema_at(document, ".".join(steps))
+    group = _at(config, steps)
+    own = chosen(schema, root, group).get("properties", group)
+    for name in set(group) - set(own):
+        del group[name]  # `_laid` has copied it
+    return config
 
 
 def _with_more(document: ScenarioDocument, actions: Sequence[dict]) -> ScenarioDocument:
