@@ -1,6 +1,7 @@
 """An experiment as table rows: one per cell, or one per replication. The downloads and the Python API both use them."""
 
 import json
+from base64 import b64encode
 from collections.abc import Iterator
 
 from simulator.runs.experiments.data import CellData, ExperimentData
@@ -11,6 +12,8 @@ from simulator.scenarios.experiments.axes import label_of
 from simulator.scenarios.experiments.results import Plan
 
 Row = dict[str, object]
+CELL_FIELDS = ("number", "at", "servers", "pilot_ns", "warm_ns", "records", "facts")
+"""The fields of a cell that are JSON values."""
 
 
 def export_cells(row: ExperimentData) -> list[Row]:
@@ -39,6 +42,13 @@ def like_replications(row: ExperimentData) -> Row:
     """A placeholder row that defines the columns while there is no replication."""
     document = parse(row.document)
     return cell_columns(document, row.plan, row.read_cell(0)) | kind_of(document).example_replication(row, document)
+
+
+def export_records(row: ExperimentData) -> Iterator[Row]:
+    """The fields of each cell as they are stored, with the packed latency histogram `tail` in Base64."""
+    for number in [cell.number for cell in row.read_cells()]:
+        cell = row.read_cell(number, "records", "tail")
+        yield {name: getattr(cell, name) for name in CELL_FIELDS} | {"tail": b64encode(cell.tail).decode()}
 
 
 def cell_columns(document: ScenarioDocument, plan: Plan, cell: CellData) -> Row:

@@ -66,6 +66,7 @@ urlpatterns = [
     path("experiments/<uuid:id>/results.parquet", experiment_exports.ResultsParquet.as_view()),
     path("experiments/<uuid:id>/replications.csv", experiment_exports.ReplicationsCSV.as_view()),
     path("experiments/<uuid:id>/replications.parquet", experiment_exports.ReplicationsParquet.as_view()),
+    path("experiments/<uuid:id>/records.json", experiment_exports.RecordsJSON.as_view()),
     path("experiments/<uuid:id>/report.html", experiment_exports.Report.as_view()),
     path("experiments/<uuid:id>/notebook.py", experiment_exports.Notebook.as_view()),
     path("questions/", questions.Questions.as_view()),

@@ -1,5 +1,6 @@
 """Exports of an Experiment: tables as CSV and Parquet, everything as JSON, a report to send, a script to go on from."""
 
+import json
 from collections.abc import Iterator
 from itertools import chain, islice
 
@@ -8,6 +9,7 @@ from django.utils.translation import gettext_noop as N_
 from drf_spectacular.types import OpenApiTypes
 
 from simulator.runs import service
+from simulator.runs.experiments.tables import export_records
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Experiment
 from simulator.runs.owners.owned import Visibility
@@ -136,6 +138,25 @@ class ResultsJSON(Table):
     def get(self, request, id):
         found = service.export_results(self.experiment(id), self.who)
         return named(JsonResponse(found, json_dumps_params={"ensure_ascii": False, "indent": 1}), id, self.name, "json")
+
+
+class RecordsJSON(Table):
+    """The stored data of all cells, as JSON."""
+
+    name = "records"
+
+    @operation(N_("The raw results of every configuration and seed, which the Python API reads. Their fields depend on the engine version."),
+               OpenApiTypes.ANY, media="application/json")
+    def get(self, request, id):
+        answer = download(request, "application/json", _records, self.experiment(id), self.who, whole_up_to=WHOLE_BYTES)
+        return named(answer, id, self.name, "json")
+
+
+def _records(row: Experiment, who) -> Iterator[str]:
+    yield "["
+    for number, cell in enumerate(export_records(row)):
+        yield "," * bool(number) + json.dumps(service.redact(cell, row, who))
+    yield "]"
 
 
 class Report(Table):

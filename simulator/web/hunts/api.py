@@ -40,9 +40,11 @@ class Hunts(Api):
 class OneHunt(Api):
     """One hunt."""
 
-    @operation(N_("The current state of the hunt."), hunt_shapes.HuntShape)
+    @operation(N_("The current state of the hunt."), hunt_shapes.HuntShape, parameters=[OpenApiParameter("raw", bool)])
     def get(self, request, id):
-        return Response(hunt_presentation.hunt(lookup.hunt(id, self.who), self.who))
+        hunt = lookup.hunt(id, self.who)
+        raw = {"raw": {"tally": hunt.tally, "shrinking": hunt.shrinking}} if request.query_params.get("raw") == "true" else {}
+        return Response(hunt_presentation.hunt(hunt, self.who) | service.redact(raw, hunt, self.who))
 
     @operation(N_("Change the visibility of the hunt and its runs."), hunt_shapes.HuntShape, 400, 409, 415, body=shapes.VisibilityOnly,
                parameters=CONFIRM)

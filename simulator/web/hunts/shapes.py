@@ -92,6 +92,7 @@ class HuntShape(s.Serializer):
     mine = s.BooleanField()
     created = s.CharField()
     url = s.CharField()
+    raw = shapes.Free(required=False, help_text=N_("With `?raw=true`: the stored results, which the Python API reads."))
 
 
 class Reason(s.Serializer):

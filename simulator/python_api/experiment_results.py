@@ -1,0 +1,136 @@
+"""`Experiment`, the result of `experiment`."""
+
+import json
+import os
+from dataclasses import replace
+from functools import cached_property
+from html import escape
+from pathlib import Path
+from typing import TYPE_CHECKING, cast
+
+from simulator.python_api import display, experiment_tables
+from simulator.python_api.arguments import as_int
+from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.experiment_runner import LocalExperiment
+from simulator.python_api.experiment_summary import Summary, summarise
+from simulator.python_api.runs import Run, simulate
+from simulator.python_api.scenarios import Scenario
+from simulator.python_api.tables import Table
+from simulator.runs.experiments import tables
+from simulator.scenarios.experiments.plan import cell_document
+from simulator.scenarios.experiments.results import WorstSeed
+
+if TYPE_CHECKING:
+    from simulator.python_api.experiment_chart import Drawing
+
+
+class Experiment:
+    """A finished experiment. In Jupyter it displays its verdict, its chart and a table.
+
+    `summary` has the results as a server's results.json gives them. `cells` has one row per configuration, with the columns of
+    results.csv. `url` is the experiment's page if a server computed it.
+    """
+
+    def __init__(self, scenario: Scenario, data: LocalExperiment, url: str | None = None) -> None:
+        self.scenario, self.url = scenario, url
+        self.summary = summarise(data, scenario.document, scenario.recordings)
+        self.cells = Table.from_rows(tables.export_cells(data))
+        self._data, self._summary = data, cast(Summary, self.summary)
+        self._positions = [cell.at for cell in data.cells]
+
+    @property
+    def verdict(self) -> str:
+        """The headline: which configuration is best, or how many servers are needed."""
+        return self._summary["answer"]["sentence"]
+
+    @property
+    def warnings(self) -> list[str]:
+        """Reasons to distrust the results, such as a poor calibration or an option that the strategy ignores."""
+        return self._summary["warnings"]
+
+    @cached_property
+    def replications(self) -> Table:
+        """One row per configuration and seed, with the columns of replications.csv."""
+        return Table.from_rows(tables.export_replications(self._data))
+
+    @cached_property
+    def differences(self) -> Table:
+        """The paired differences, b minus a, between the values of the compared axis. `significant` includes the Holm correction."""
+        return experiment_tables.differences(self._summary)
+
+    @cached_property
+    def ranking(self) -> Table:
+        """The values of the compared axis for each metric and each combination of the other axes' values, best first."""
+        return experiment_tables.ranking(self._summary, self.cells)
+
+    @cached_property
+    def load_limits(self) -> Table:
+        """If an axis varies the load: the highest load that is stable, that is sustained and that meets the SLO, and the knee."""
+        return experiment_tables.load_limits(self._summary)
+
+    @cached_property
+    def sizes(self) -> Table:
+        """For a sizing: the fewest servers, or the highest load, for each combination of the axes' values."""
+        return experiment_tables.sizes(self._summary)
+
+    @cached_property
+    def overview(self) -> Table:
+        """The main estimates of each configuration as text, with their 95 % intervals."""
+        return experiment_tables.overview(self._summary, self.cells, self._positions)
+
+    def chart(self, metric: str | None = None) -> str:
+        """An SVG image of `metric`, such as "mean_ms". The default is p99 latency, a system's first metric, or a sizing's result."""
+        return self._drawing(metric).svg(standalone=True)
+
+    def run(self, cell: int, seed: int | None = None) -> Run:
+        """Simulate the configuration with the number `cell` again, by default with its worst seed, to see what happened."""
+        cell = as_int(cell)
+        if type(cell) is not int or not 0 <= cell < len(self._data.cells):
+            raise DistvizError(f"cell must be an integer from 0 to {len(self._data.cells) - 1}.", "cell")
+        chosen = self._data.cells[cell]
+        with user_errors():
+            document = cell_document(self.scenario.document, dict(self._data.plan), tuple(chosen.at), chosen.servers)
+        assert chosen.facts is not None, "the experiment is complete"
+        worst = cast(WorstSeed, chosen.facts["worst"])
+        return simulate(Scenario(replace(self.scenario.inputs, document=document)), seed=worst["seed"] if seed is None else seed)
+
+    def html(self) -> str:
+        """The report as one HTML page that works offline."""
+        from simulator.web.experiments import report
+
+        system = self.scenario.document.facts
+        limits = {"modelled": system.modelled, "left_out": system.left_out}
+        return str(report.render(self._data, self.summary, limits, report.request_body(self._data)))
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Write `summary` to a .json file, the report to an .html file, or the chart to an .svg file."""
+        writers = {".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n",
+                   ".html": self.html, ".htm": self.html, ".svg": self.chart}
+        if (write := writers.get(Path(path).suffix.lower())) is None:
+            raise DistvizError("The name must end in .json (the results), .html (the report) or .svg (the chart).", "path")
+        Path(path).write_text(write(), encoding="utf-8")
+
+    def __repr__(self) -> str:
+        return display.as_text(self.verdict, self._parts())
+
+    def _repr_html_(self) -> str:
+        parts = (part._repr_html_() if isinstance(part, Table) else f"<p>{escape(part)}</p>" for part in self._parts())
+        chart = self._drawing(None).svg(standalone=False)
+        return f'<div class="tex2jax_ignore mathjax_ignore"><p><strong>{escape(self.verdict)}</strong></p>{chart}{"".join(parts)}</div>'
+
+    def _parts(self) -> list[str | Table]:
+        seeds = f"{'At most ' if self._summary['sizing'] else ''}{self._summary['seeds']:,} seeds per configuration"
+        return [self.overview, f"{seeds}; ± is the 95 % confidence interval.", *(f"Warning: {warning}" for warning in self.warnings)]
+
+    def _drawing(self, metric: str | None) -> "Drawing":
+        from simulator.python_api import experiment_chart  # imports Django's HTML helpers, which takes time
+
+        if metric is None and self._summary["sizing"]:
+            return experiment_chart.sizing_chart(self._summary)
+        known = experiment_tables.quantities(self._summary, self.cells)
+        quantity = next(iter(known.values()), None) if metric is None else known.get(str(metric).removeprefix("metrics."))
+        if quantity is None and metric is None:
+            return experiment_chart.Drawing("No metric was reported.", "", 0)
+        if quantity is None:
+            raise DistvizError(f"metric must be one of: {', '.join(known)}.", "metric")
+        return experiment_chart.metric_chart(self._summary, self.cells, self._positions, quantity)

@@ -1,0 +1,123 @@
+"""An experiment's summary: the fields of a server's results.json that the scenario and the plan determine, and their types."""
+
+import json
+from collections.abc import Mapping
+from typing import NotRequired, TypedDict, cast
+
+from pydantic import JsonValue
+
+from simulator.python_api.experiment_runner import LocalExperiment
+from simulator.python_api.notebook_systems import engine_version
+from simulator.runs.advice.warnings import grid_warnings
+from simulator.runs.experiments import results
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.experiments.results import Estimate, LatencyPoint, LoadLimit, Metric, MetricPoint, SizingTarget
+from simulator.scenarios.recordings.recording import Recording
+
+
+class AxisValue(TypedDict):
+    """A value with its label. `setting` also names the option; only metric experiments have it."""
+
+    value: JsonValue
+    label: str
+    setting: NotRequired[str]
+
+
+class LabelledAxis(TypedDict):
+    """An axis. `load`: whether it varies the load."""
+
+    path: str
+    title: str
+    unit: str
+    load: bool
+    values: list[AxisValue]
+
+
+class Probe(TypedDict):
+    """A server count that a sizing tested."""
+
+    servers: int
+    cell: int
+    holds: bool | None
+    undecided: bool
+    share: Estimate | None
+    percentile_ms: float | None
+
+
+class Size(TypedDict):
+    """The result of a sizing for one combination of the axes' values."""
+
+    at: list[int]
+    servers: int | None
+    said: str
+    probes: list[Probe]
+
+
+class Answer(TypedDict, total=False):
+    """The overall result: `points` and `loads` for a grid, `sizes` for a sizing."""
+
+    sentence: str
+    sentences: dict[str, str]
+    compared: int | None
+    measures: list[str]
+    points: list[LatencyPoint] | list[MetricPoint]
+    loads: list[LoadLimit]
+    sizes: list[Size]
+
+
+class Summary(TypedDict):
+    """The fields of a summary that the tables and charts read. docs/reference/rest.md describes the others."""
+
+    title: str
+    seeds: int
+    axes: list[LabelledAxis]
+    sizing: SizingTarget | None
+    answer: Answer
+    warnings: list[str]
+    metrics: NotRequired[list[Metric]]
+
+
+def summarise(data: LocalExperiment, document: ScenarioDocument, recordings: Mapping[str, Recording]) -> dict[str, object]:
+    """The summary of a complete experiment, as plain JSON values."""
+    answer = results.sizing_answer(data, document) if data.plan["sizing"] else results.grid_answer(results.grid_conclusion(data))
+    totals = {total: sum(cast(int, record.get(name, 0)) for cell in data.cells for record in cell.records)
+              for total, name in (("events", "events"), ("requests", "sent"))}
+    summary = json.loads(json.dumps({
+        "format": results.FORMAT, "engine_version": engine_version(data.document), "document": data.document, "plan": data.plan,
+        "state": "done", **results.settings_json(data, document), "cells_total": len(data.cells), "done": data.done, "total": data.done,
+        **totals,
+        **results.results_json(data, document, data.cells, answer, _reading(document, recordings), grid_warnings(document, data.plan)),
+    }))
+    for cell in summary["cells"]:
+        del cell["stamp"]  # a server's change counter
+    return cast(dict[str, object], summary)
+
+
+def place(summary: Summary, at: list[int] | list[int | None]) -> str:
+    """The name of a position on the axes. An axis whose index is None is left out."""
+    return ", ".join(value_name(axis, index) for axis, index in zip(summary["axes"], at, strict=True) if index is not None)
+
+
+def value_name(axis: LabelledAxis, index: int) -> str:
+    """The name of an axis value that can be understood without the axis' title."""
+    value = axis["values"][index]
+    if "setting" in value:
+        return value["setting"]
+    return f"{axis['title']} = {value_label(axis, index)}" if isinstance(value["value"], int | float | None) else value["label"]
+
+
+def value_label(axis: LabelledAxis, index: int) -> str:
+    """The label of an axis value, with its unit if it is a number."""
+    value = axis["values"][index]
+    unit = axis["unit"] if type(value["value"]) in (int, float) else ""
+    return value["label"] + ("/s" if unit in ("1/s", "/s") else f" {unit}".rstrip())
+
+
+def _reading(document: ScenarioDocument, recordings: Mapping[str, Recording]) -> dict[str, object] | None:
+    """How the replayed log was read, without the fields that quote it."""
+    recording = recordings.get(document.config.get("arrivals", {}).get("recording")) if recordings else None
+    if recording is None:
+        return None
+    from simulator.importers.logs.provenance import OF_LINES, provenance
+
+    return {name: value for name, value in provenance(recording).items() if name not in OF_LINES}

@@ -1,0 +1,166 @@
+"""Runs experiments and hunts on a server's workers. It returns their raw results, so the API presents them as it does local ones."""
+
+import json
+import time
+import warnings
+from base64 import b64decode
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import NotRequired, TypedDict, cast
+from uuid import UUID, uuid4
+
+from simulator.engine import ENGINE_VERSION
+from simulator.python_api.errors import DistvizError
+from simulator.python_api.experiment_runner import LocalCell, LocalExperiment
+from simulator.python_api.notebook_systems import engine_version
+from simulator.python_api.pool import Progress
+from simulator.python_api.remote_client import CONNECT_S, Client, ServerError
+from simulator.python_api.remote_recordings import upload_recordings
+from simulator.runs.experiments.tables import CELL_FIELDS
+from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.recordings.recording import Recording
+
+FIRST_POLL_S, LAST_POLL_S = 0.1, 1.0
+UNATTENDED_POLLS = 15
+"""A server may start its workers on demand, so a job is not reported at once if it has none."""
+
+Json = dict[str, object]
+
+
+class Job(TypedDict):
+    """The fields of an experiment or a hunt that this module reads."""
+
+    id: str
+    state: str
+    engine_version: str
+    config: Json
+    done: int
+    seeds: int
+    total: NotRequired[int]
+    stamp: NotRequired[int]
+    unattended: bool
+    error: str | None
+    raw: NotRequired[dict[str, Json]]
+
+
+def remote_experiment(server: str, token: str | None, experiment: LocalExperiment, recordings: Mapping[str, Recording],
+                      progress: Progress | None) -> str:
+    """Fill a new experiment with the cells that the server computes, and return the URL of its page there."""
+    document = parse(experiment.document)
+    # `config` overrides the resampling that the server would otherwise turn on.
+    body = {"document": experiment.document, **({"config": document.config} if document.replays() else {}), **experiment.plan}
+    if sizing := experiment.plan["sizing"]:
+        body["sizing"] = {name: value for name, value in sizing.items() if value is not None}
+    with Client(server, token) as client:
+        _check_system(client, document)
+        upload_recordings(client, document, recordings)
+        job = _run(client, "experiment", body, document, progress)
+        cells = _results(client, f"/api/experiments/{job['id']}/records.json")
+        if not isinstance(cells, list):
+            raise _too_old(client)
+        experiment.cells = [LocalCell(**{name: cell[name] for name in CELL_FIELDS}, tail=b64decode(cell["tail"])) for cell in cells]
+        return f"{client.url}/experiments/{job['id']}/"
+
+
+def remote_hunt(server: str, token: str | None, document: ScenarioDocument, first_seed: int, seeds: int, model: str,
+                progress: Progress | None) -> tuple[Json, Json | None]:
+    """The tally of a hunted `document`, and the shrinking of its earliest violation, as the server computes them."""
+    # `config` keeps the server from turning on a nemesis whose rate is 0.
+    body = {"document": document.document(), "config": document.config, "first_seed": first_seed, "seeds": seeds, "model": model}
+    with Client(server, token) as client:
+        _check_system(client, document)
+        job = _run(client, "hunt", body, document, progress)
+        raw = _job(client, _results(client, f"/api/hunts/{job['id']}/?raw=true")).get("raw")
+        if raw is None:
+            raise _too_old(client)
+        return raw["tally"], raw["shrinking"]
+
+
+def _check_system(client: Client, document: ScenarioDocument) -> None:
+    if client.get(f"/api/systems/{document.system}/") is None:
+        raise DistvizError(f"The server {client.url} does not have the system {document.system}: add its file to the server's folder of "
+                           "custom systems, or leave out server.", "system")
+
+
+def _run(client: Client, noun: str, body: Mapping[str, object], document: ScenarioDocument, progress: Progress | None) -> Job:
+    """Create a job and wait until it is done. If the wait ends early, by Ctrl-C or an error, the job is cancelled."""
+    job = _create(client, noun, json.dumps(body).encode())
+    try:
+        job = _wait(client, noun, job, document, progress)
+    except BaseException:
+        _cancel(client, noun, job)
+        raise
+    page = f"{client.url}/{noun}s/{job['id']}/"
+    if job["state"] == "cancelled":
+        raise DistvizError(f"The {noun} {page} was cancelled on the server.", "server")
+    if job["state"] != "done" or job["error"]:
+        raise DistvizError(f"The {noun} {page} did not finish: {client.safe(job['error'] or 'the server gave no reason.')}", "server")
+    return job
+
+
+def _create(client: Client, noun: str, body: bytes) -> Job:
+    key = {"Idempotency-Key": uuid4().hex} if noun == "experiment" else {}
+    try:
+        return _job(client, client.request("POST", f"/api/{noun}s/", body, key))
+    except KeyboardInterrupt:
+        if key:  # the server may have created it; the same request returns its id
+            with suppress(DistvizError):
+                _cancel(client, noun, _job(client, client.request("POST", f"/api/{noun}s/", body, key, CONNECT_S)))
+        raise
+
+
+def _wait(client: Client, noun: str, job: Job, document: ScenarioDocument, progress: Progress | None) -> Job:
+    pause_s, unattended, version = FIRST_POLL_S, 0, engine_version(document.document())
+    while True:
+        _check_version(client, job, document, version)  # every time: after an upgrade, the server restarts the job with its new engine
+        if progress:
+            progress(job["done"], job.get("total", job["seeds"]))
+        if job["state"] not in ("queued", "running"):
+            return job
+        unattended = unattended + 1 if job["unattended"] else 0
+        if unattended == UNATTENDED_POLLS:
+            warnings.warn(f"The {noun} is queued, but no worker of {client.url} is responding.", RuntimeWarning, stacklevel=2)
+        time.sleep(pause_s)
+        pause_s = min(1.5 * pause_s, LAST_POLL_S)
+        found = client.get_with_retries(f"/api/{noun}s/{job['id']}/" + (f"?since={job['stamp']}" if "stamp" in job else ""))
+        if found is None:
+            raise DistvizError(f"The {noun} was deleted from the server {client.url}.", "server")
+        job = _job(client, found)
+
+
+def _check_version(client: Client, job: Job, document: ScenarioDocument, version: str) -> None:
+    theirs = client.safe(job["engine_version"])
+    if theirs.partition("+")[0] != ENGINE_VERSION:
+        raise DistvizError(f"The server {client.url} has engine version {theirs.partition('+')[0]} and this installation has "
+                           f"{ENGINE_VERSION}, so the results would differ: install the same version of distviz on both.", "server")
+    if theirs != version:
+        raise DistvizError(f"The server {client.url} has another version of the custom code for {document.system} ({theirs}, here "
+                           f"{version}): give both the same files, and load them here with load_systems().", "system")
+
+
+def _cancel(client: Client, noun: str, job: Job) -> None:
+    try:
+        client.request("POST", f"/api/{noun}s/{job['id']}/cancel/", timeout_s=CONNECT_S)
+    except ServerError as error:
+        if error.status != 404:
+            warnings.warn(f"The {noun} {client.url}/{noun}s/{job['id']}/ could not be cancelled. {error}", RuntimeWarning, stacklevel=2)
+
+
+def _results(client: Client, path: str) -> object:
+    try:
+        return client.get_with_retries(path)
+    except ServerError as error:
+        if error.status != -1:
+            raise
+        return None
+
+
+def _job(client: Client, content: object) -> Job:
+    with suppress(ValueError):
+        if isinstance(content, dict) and Job.__required_keys__ <= content.keys():
+            return cast(Job, content | {"id": str(UUID(str(content["id"])))})
+    raise _too_old(client)
+
+
+def _too_old(client: Client) -> DistvizError:
+    return DistvizError(f"The server {client.url} does not return the results that this version of distviz reads: upgrade it.", "server")
