@@ -8,6 +8,7 @@ from typing import TypeAlias
 
 from simulator.engine.clock import ns_from_s
 from simulator.python_api.errors import DistvizError
+from simulator.scenarios.spelling import did_you_mean
 
 Options: TypeAlias = Mapping[str, object]
 """Values by dotted path."""
@@ -55,6 +56,12 @@ def action_document(action: ActionLike, number: int) -> Mapping[str, object]:
 def as_int(value: int) -> int:
     """A NumPy integer as an int. Anything else is left for the caller to validate."""
     return int(value) if isinstance(value, Integral) and not isinstance(value, bool) else value
+
+
+def require_choice(name: str, value: object, choices: Sequence[str]) -> None:
+    """Raise DistvizError, with the closest choice, unless `value` is one of `choices`."""
+    if value not in choices:
+        raise DistvizError(f"{name} must be one of: {', '.join(choices)}. {did_you_mean(str(value), choices)}".strip(), name)
 
 
 def _text(value: object, key: str) -> str:

@@ -3,7 +3,6 @@
 import json
 import os
 from collections.abc import Iterable, Mapping, Sequence
-from difflib import get_close_matches
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias, cast
 
@@ -12,7 +11,7 @@ from simulator.judges.consistency.objects.kind import KINDS, recognised
 from simulator.judges.consistency.verdict import MODELS, NO, UNKNOWN, YES
 from simulator.judges.delivery.judging import GUARANTEES
 from simulator.python_api import display
-from simulator.python_api.arguments import as_json
+from simulator.python_api.arguments import as_json, require_choice
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
 from simulator.python_api.runs import Run
 from simulator.python_api.tables import Table
@@ -127,13 +126,6 @@ def check(history: HistorySource, models: str | Sequence[str] = (), *, initial: 
     with user_errors():
         found = [_of_run(history)] if isinstance(history, Run) and hints == Hints() else histories(_texts(history), hints)
         return Check([verdicts.shown(one) | verdicts.judgement(one, wanted) for one in found])
-
-
-def require_choice(name: str, value: object, choices: Sequence[str]) -> None:
-    """Raise DistvizError, with the closest choice, unless `value` is one of `choices`."""
-    if value not in choices:
-        hint = "".join(f" Did you mean {close}?" for close in get_close_matches(str(value), choices, 1))
-        raise DistvizError(f"{name} must be one of: {', '.join(choices)}.{hint}", name)
 
 
 def _of_run(run: Run) -> UploadedHistory:

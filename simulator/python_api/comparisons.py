@@ -34,14 +34,14 @@ class Comparison:
     @cached_property
     def table(self) -> Table:
         """One row per lane, with its label and `Run.metrics` by key. An overloaded lane has no latencies."""
-        return Table.from_rows({"lane": label, **_figures(run)} for label, run in self.runs.items())
+        return Table.from_rows(({"lane": label, **_figures(run)} for label, run in self.runs.items()), ["lane", *self._metric_rows()])
 
     @cached_property
     def metrics(self) -> Table:
         """The same figures with one row per metric and one column per lane."""
-        rows = {row["key"]: row for run in self.runs.values() for row in run.metrics}
+        rows = self._metric_rows()
         columns = {"metric": [row["title"] for row in rows.values()], "unit": [row["unit"] for row in rows.values()]}
-        return Table(columns | {f"{label} " if label in columns else label: [figures.get(str(key)) for key in rows]
+        return Table(columns | {f"{label} " if label in columns else label: [figures.get(key) for key in rows]
                                 for label, figures in zip(self.runs, map(_figures, self.runs.values()), strict=True)})
 
     @property
@@ -99,6 +99,10 @@ class Comparison:
 
     def _repr_html_(self) -> str:
         return display.as_html(self.verdict, self._details()) + display.inline_stage(self.html)
+
+    def _metric_rows(self) -> dict[str, dict[str, object]]:
+        fullest_first = sorted((run.metrics for run in self.runs.values()), key=len, reverse=True)
+        return {str(row["key"]): row for metrics in fullest_first for row in metrics}
 
     def _details(self) -> list[str | Table]:
         return [*(f"Warning: {warning}" for warning in self.warnings), self.metrics]

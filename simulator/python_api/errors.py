@@ -6,8 +6,9 @@ from contextlib import contextmanager
 
 from simulator.scenarios.mistake import Mistake
 
-_ARGUMENTS = {"--set": "options", "--servers": "servers", "--preset": "preset", "--objective": "objective"}
-_LEADING_FLAG = re.compile(rf"^({'|'.join(_ARGUMENTS)})\b")
+_ARGUMENTS = {"--set": "options", "--servers": "servers", "--preset": "preset", "--objective": "objective",
+              "--sampling-rate": "sampling_rate", "--rate": "rate_per_s"}
+_FLAG = re.compile(rf"(?<!\S)({'|'.join(_ARGUMENTS)})(?![\w-])")
 _HINTS = {
     "upstream": "Pass upstream=NAME.",
     "mapping.time_unit": """Pass mapping={"time_unit": "dmy"} if the day comes first, or "mdy" if the month does.""",
@@ -44,5 +45,5 @@ def user_errors() -> Iterator[None]:
 
 
 def _for_python(message: str) -> str:
-    """The command line shares these checks, and its messages begin with the option's name."""
-    return _LEADING_FLAG.sub(lambda found: _ARGUMENTS[found[1]], message)
+    """The command line shares these checks, and its messages name its options."""
+    return _FLAG.sub(lambda found: _ARGUMENTS[found[1]], message)

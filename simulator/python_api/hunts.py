@@ -8,8 +8,7 @@ from typing import cast
 
 from simulator.judges.consistency.verdict import MODELS
 from simulator.python_api import display
-from simulator.python_api.arguments import ActionLike, Options, as_int
-from simulator.python_api.checks import require_choice
+from simulator.python_api.arguments import ActionLike, Options, as_int, require_choice
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
 from simulator.python_api.hunt_search import Shrinking, Tally, search_seeds, shrink
 from simulator.python_api.pool import Progress

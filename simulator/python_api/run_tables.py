@@ -22,7 +22,7 @@ def readers(facts: System) -> dict[str, Reader]:
         return {"series": _series, "requests": lambda playing: _with_latency(playing, "requests")}
     if facts.compiled:
         return {"series": _series, "requests": lambda playing: _with_latency(playing, "calls")}
-    return {"series": _series, "messages": lambda playing: Table.from_blocks(playing.messages()), "operations": _operations}
+    return {"series": _series, "messages": lambda playing: _messages(playing, facts), "operations": _operations}
 
 
 def explanation(playing: Playing, facts: System, invariant: str) -> Table:
@@ -56,6 +56,18 @@ def _with_latency(playing: Playing, table: str) -> Table:
         for block in playing.columns(table):
             times = zip(block["sent_ns"], block["done_ns"], strict=True)
             yield {**block, "latency_ms": [None if sent is None or done is None else (done - sent) / 1e6 for sent, done in times]}
+
+    return Table.from_blocks(blocks())
+
+
+def _messages(playing: Playing, facts: System) -> Table:
+    fields = {kind.__name__: getattr(kind, "_fields", ()) for kind in facts.messages}
+
+    def blocks() -> Iterator[dict[str, Sequence[object]]]:
+        for block in playing.messages():
+            bodies = zip(block["kind"], block["values"], strict=True)
+            yield {**block, "values": [dict(zip(fields[kind], values, strict=True)) if fields[kind] else values or {}
+                                       for kind, values in bodies]}
 
     return Table.from_blocks(blocks())
 

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Self, cast
 
 from simulator.engine.measure import compared
 from simulator.python_api import display, run_tables
-from simulator.python_api.arguments import ActionLike, Options
+from simulator.python_api.arguments import ActionLike, Options, require_choice
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table, flattened
@@ -93,6 +93,14 @@ class Run:
         """The system's main figures: key, title, value and unit. The unit "share" is a fraction of 1."""
         rows = compared(self.scenario.document.facts.measures, self.summary, None)
         return Table.from_rows({"key": row["key"], "title": row["title"], "value": row["before"], "unit": row["unit"]} for row in rows)
+
+    def metric(self, key: str) -> float | None:
+        """A number by its dotted path in the summary, such as "latency_ms.p99" or "metrics.elections". None if it is unknown."""
+        own = {f"metrics.{row['key']}": row["value"] for row in cast(list[Row], self.summary.get("metrics", []))}
+        values = flattened(self.summary) | own | {str(row["key"]): row["value"] for row in self.metrics}
+        numbers = {name: value for name, value in values.items() if isinstance(value, int | float | None)}
+        require_choice("key", key, list(numbers))
+        return numbers[key]
 
     @property
     def table_names(self) -> list[str]:

@@ -8,24 +8,24 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias
 
 from simulator.engine.action import Action
-from simulator.python_api.arguments import ActionLike, Options, action_document, as_json, as_pairs
+from simulator.engine.system import find_system, system_keys, system_named
+from simulator.python_api.arguments import ActionLike, Options, action_document, as_json, as_pairs, require_choice
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.notebook_systems import system_key
 from simulator.python_api.readers import Log, ProxyConfig
 from simulator.python_api.tables import Table, flattened
 from simulator.runs.custom_systems import folder
+from simulator.runs.custom_systems.keys import custom_scenario
 from simulator.runs.management import simulation_inputs
 from simulator.runs.management.scenario_files import builtin_files
 from simulator.runs.management.simulation_inputs import Inputs
-from simulator.runs.runs.documents import check_document
+from simulator.runs.runs import documents
+from simulator.scenarios.default_scenario import default_scenario
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, in_language, parse
+from simulator.scenarios.spelling import did_you_mean
 
 if TYPE_CHECKING:
     from simulator.scenarios.recordings.recording import Recording
-
-RUN_FORMAT = "distviz-run/1"
-DEFAULT_DURATION_S = 10
-"""For a system that is named without a scenario."""
 
 
 @dataclass(frozen=True, repr=False, eq=False)
@@ -135,12 +135,11 @@ def load_systems(path: str | os.PathLike[str]) -> list[str]:
 
 def list_scenarios(system: str | None = None) -> Table:
     """The key, system and title of every built-in and loaded scenario, or of those of one system."""
-    documents = {key: json.loads(file.read_bytes()) for key, file in builtin_files().items()}
-    documents |= {key: document.document() for key, document in folder.scenarios().items()}
-    rows = [{"key": key, "system": raw["system"], "title": in_language(raw.get("title", ""), "en")} for key, raw in documents.items()]
-    systems = sorted({row["system"] for row in rows})
-    if system not in (None, *systems):
-        raise DistvizError(f"system must be one of: {', '.join(systems)}.", "system")
+    raws = {key: json.loads(file.read_bytes()) for key, file in builtin_files().items()}
+    raws |= {key: document.document() for key, document in folder.scenarios().items()}
+    rows = [{"key": key, "system": raw["system"], "title": in_language(raw.get("title", ""), "en")} for key, raw in raws.items()]
+    if system is not None:
+        require_choice("system", system, sorted({row["system"] for row in rows}))
     return Table.from_rows(sorted((row for row in rows if system in (None, row["system"])), key=lambda row: (row["system"], row["key"])))
 
 
@@ -151,20 +150,30 @@ def _base(source: object) -> Inputs:
         inputs = replace(source.inputs, document=_current(source.document))
     elif isinstance(source, Mapping):
         raw = json.loads(as_json(source, "scenario"))
-        exported = check_document(raw) if raw.get("format") == RUN_FORMAT else {"scenario": {"format": FORMAT} | raw}
-        inputs = simulation_inputs.inputs_of(exported)
-    elif not _names_a_scenario(source) and (key := system_key(source)):
-        inputs = Inputs(parse({"format": FORMAT, "system": key, "title": key, "duration_s": DEFAULT_DURATION_S}))
-    elif isinstance(source, str | os.PathLike):
-        inputs = simulation_inputs.named_inputs(source if isinstance(source, str) else os.path.abspath(source))
+        is_run = raw.get("format") == documents.FORMAT
+        inputs = simulation_inputs.inputs_of(documents.check_document(raw) if is_run else {"scenario": {"format": FORMAT} | raw})
+    elif isinstance(source, str):
+        inputs = _named(source)
+    elif isinstance(source, os.PathLike):
+        inputs = simulation_inputs.named_inputs(os.path.abspath(os.path.expanduser(source)))
+    elif key := system_key(source):
+        inputs = Inputs(default_scenario(system_named(key)))
     else:
         raise DistvizError(f"scenario must be a key, a path, a document, a Scenario, a Log or a ProxyConfig, not {type(source).__name__}.")
     folder.check_loadable({"system": inputs.document.system, "config": inputs.document.config})
     return inputs
 
 
-def _names_a_scenario(source: object) -> bool:
-    return isinstance(source, str) and (source in builtin_files() or source in folder.scenarios() or os.path.isfile(source))
+def _named(name: str) -> Inputs:
+    """A scenario's key comes before a file's name, and that before a system's key."""
+    if name in builtin_files() or custom_scenario(name):
+        return simulation_inputs.named_inputs(name)
+    if os.path.isfile(name) or os.sep in name or name.endswith(".json"):
+        return simulation_inputs.named_inputs(os.path.expanduser("./-" if name == "-" else name))
+    if system := find_system(system_key(name) or name.replace("-", "_")):
+        return Inputs(default_scenario(system))
+    hint = did_you_mean(name, [*builtin_files(), *folder.scenarios(), *system_keys()]) or "distviz.list_scenarios() lists the keys."
+    raise DistvizError(f"{name} is neither a file nor the key of a scenario or system. {hint}", "scenario")
 
 
 def _current(document: ScenarioDocument) -> ScenarioDocument:
