@@ -20,6 +20,7 @@ def execute(argv: list[str]) -> None:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")
     if argv[1:2] and argv[1] in STANDALONE and not _needs_settings(argv[2:]):
         os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # as in distviz/celery.py; NumPy also loads faster
+        os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")  # looking for them reads the metadata of every package
         gc.set_threshold(GC_THRESHOLD, *gc.get_threshold()[1:])
         if module := _module_of(argv[1]):
             _run_standalone(module, argv)

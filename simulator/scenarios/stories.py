@@ -29,7 +29,8 @@ def borrowed(beats: list[dict[str, object]], setup: Setup) -> bool:
 
     `setup` has system, config, seed, duration_s and actions, validated and with all defaults.
     """
-    original = _files_by_beats().get(_signature(beats))
+    signature = _signature(beats)
+    original = _files_of_system(setup["system"]).get(signature) or _files_by_beats().get(signature)  # usually the first has it
     return original is not None and _in_order(_setup_of(original)) != _in_order(setup)
 
 
@@ -45,10 +46,20 @@ def _signature(beats: list[dict[str, object]]) -> str:
 @cache
 def _files_by_beats() -> dict[str, Path]:
     """The files of the built-in Scenarios by the signature of their beats, also in the wordings of earlier versions."""
-    documents = {file: json.loads(file.read_text(encoding="utf-8")) for file in json_files(system_folders())}
-    by_key = {file.stem: file for file in documents}
+    files = json_files(system_folders())
+    by_key = {file.stem: file for file in files}
     former = {signature: by_key[key] for signature, key in json.loads((BUILTIN / "former_beats.json").read_bytes()).items()}
-    return former | {_signature(document["beats"]): file for file, document in documents.items() if document.get("beats")}
+    return former | _by_signature(files)
+
+
+@cache
+def _files_of_system(system: str) -> dict[str, Path]:
+    return _by_signature(json_files([folder for folder in system_folders() if folder.name == system]))
+
+
+def _by_signature(files: list[Path]) -> dict[str, Path]:
+    documents = {file: json.loads(file.read_text(encoding="utf-8")) for file in files}
+    return {_signature(document["beats"]): file for file, document in documents.items() if document.get("beats")}
 
 
 @cache

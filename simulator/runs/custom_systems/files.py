@@ -39,9 +39,12 @@ def parts(file: Path) -> list[Path]:
 
 def stamp(folder: Path) -> str:
     """A hash that changes whenever a module or scenario is added, changed or removed."""
-    helpers = [file for file in sorted(folder.glob("_*.py"))]
-    files = [*helpers, *(part for file in modules(folder).values() for part in parts(file)), *scenarios(folder)]
-    return _digest(folder, files)
+    return _digest(folder, [*_sources(folder), *scenarios(folder)])
+
+
+def mentions(folder: Path, text: bytes) -> bool:
+    """Whether `text` occurs in the source of any module."""
+    return any(text in _content(file) for file in _sources(folder))
 
 
 def code(folder: Path, name: str) -> str:
@@ -51,6 +54,18 @@ def code(folder: Path, name: str) -> str:
     for module in used:  # the list grows during iteration
         used += [other for part in parts(known[module]) for other in _imported(part) if other in known and other not in used]
     return _digest(folder, [part for dependency in sorted(set(used)) for part in parts(known[dependency])])[:CODE_DIGITS]
+
+
+def _sources(folder: Path) -> list[Path]:
+    return [*sorted(folder.glob("_*.py")), *(part for file in modules(folder).values() for part in parts(file))]
+
+
+def _content(file: Path) -> bytes:
+    try:
+        with file.open("rb") as content:
+            return content.read(MAX_BYTES)
+    except OSError:  # an editor may be replacing the file
+        return b""
 
 
 def _is_public(path: Path) -> bool:
@@ -71,10 +86,6 @@ def _imported(file: Path) -> list[str]:
 def _digest(folder: Path, files: list[Path]) -> str:
     found = sha256()
     for file in files:
-        try:
-            with file.open("rb") as content:
-                text = content.read(MAX_BYTES)
-        except OSError:  # an editor may be replacing the file
-            text = b""
+        text = _content(file)
         found.update(f"{file.relative_to(folder)} {len(text)}\n".encode() + text)
     return found.hexdigest()

@@ -61,8 +61,7 @@ def refresh(path: Path | None = None) -> bool:
 
 def _loaded(folder: Path, stamp: str, old: FolderContents) -> Folder:
     """Load the folder, and replace the previously registered systems and strategies."""
-    from simulator.parts.balancing import hot_reload
-    from simulator.runs.custom_systems.loading import load  # deferred, because it imports pydantic and the strategies
+    from simulator.runs.custom_systems.loading import load  # deferred, because it imports pydantic
     from simulator.runs.custom_systems.scenarios import scenarios_of
 
     found = load(folder, old)
@@ -70,6 +69,8 @@ def _loaded(folder: Path, stamp: str, old: FolderContents) -> Folder:
     found.strategies |= {name: strategy for name, strategy in old.strategies.items() if name in found.errors}
     systems.exchange(old.systems, found.systems)
     if old.strategies or found.strategies:
+        from simulator.parts.balancing import hot_reload
+
         hot_reload.replace_strategies(old.strategies, found.strategies)
     clear_derived()
     loaded = Folder(folder, stamp, found, {name: files.code(folder, name) for name in files.modules(folder)})

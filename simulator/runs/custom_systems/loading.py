@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
 from importlib import import_module, invalidate_caches
 from importlib.machinery import SOURCE_SUFFIXES, FileFinder, SourceFileLoader
 from importlib.util import find_spec
@@ -16,7 +17,6 @@ from simulator.engine.actor import Node
 from simulator.engine.hot_reload import staging
 from simulator.engine.system import System, system_keys
 from simulator.engine.words import N_
-from simulator.parts.balancing import hot_reload
 from simulator.parts.balancing.strategies import Strategy
 from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files, limits
@@ -41,7 +41,7 @@ def load(folder: Path, old: FolderContents) -> FolderContents:
     found = FolderContents()
     _unload(folder)
     _add_to_path(folder, found.sources)
-    with staging() as systems, hot_reload.collect_registrations(old.strategies) as strategies:
+    with staging() as systems, _collect_strategies(folder, old) as strategies:
         for name, file in files.modules(folder).items():
             problem = _misnamed(folder, name, file) or _import(folder, name, found.sources)
             if problem is None and name in systems and name in system_keys() and name not in old.systems:
@@ -51,6 +51,15 @@ def load(folder: Path, old: FolderContents) -> FolderContents:
     found.systems = _valid(folder, systems, found)
     found.strategies = _valid(folder, strategies, found)
     return found
+
+
+def _collect_strategies(folder: Path, old: FolderContents) -> AbstractContextManager[dict[str, Strategy]]:
+    """Collects the folder's strategies. That imports the built-in ones and NumPy, so a folder that cannot have any skips it."""
+    if not files.mentions(folder, b"strateg"):
+        return nullcontext({})
+    from simulator.parts.balancing import hot_reload
+
+    return hot_reload.collect_registrations(old.strategies)
 
 
 def _valid(folder: Path, entries: dict[str, Entry], found: FolderContents) -> dict[str, Entry]:

@@ -15,10 +15,11 @@ def main() -> NoReturn:
     gc.disable()  # nothing that is imported here is garbage
     django.setup()
     import simulator.runs.service  # noqa: F401
-    from simulator.engine import compiled
+    from simulator.engine import compiled, system
     from simulator.runs.jobs import child
     from simulator.scenarios.play import GARBAGE_AFTER
 
+    system.registered()
     compiled.elsewhere[0] = True  # no request waits for a compiler; a task decides for itself
     gc.set_threshold(GARBAGE_AFTER)
     gc.freeze()
