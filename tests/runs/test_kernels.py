@@ -1,0 +1,58 @@
+"""Commands and the Python API interpret small runs whose kernel is not compiled, and compile for large ones."""
+
+import sys
+
+import pytest
+
+from simulator.engine import compiled
+from simulator.runs.kernels import NOTICE, compile_on_demand
+from simulator.scenarios import play
+from simulator.scenarios.document import bare, parse
+from simulator.scenarios.experiments.replication import record
+from simulator.scenarios.library import builtin_scenario
+from simulator.systems.architecture import simulation as architecture
+from simulator.systems.load_balancer import simulation as load_balancer
+from simulator.systems.load_balancer.kernel import compiled_kernel
+
+pytestmark = [pytest.mark.proof, pytest.mark.skipif(not compiled.POSSIBLE, reason="needs Numba")]
+
+
+@pytest.fixture(params=["calm", "architecture-account-limit"])
+def document(request):
+    return parse(bare(builtin_scenario(request.param).document()) | {"duration_s": 2, "warm_up_s": 0, "actions": []})
+
+
+@pytest.fixture
+def cold(monkeypatch, document):
+    """Pretend that no kernel is cached, and that the budget covers two and a half runs. "Compiling" loads the cached kernel."""
+    limit = 2.5 * document.facts.estimate(document.options, document.duration_ns, {})
+    monkeypatch.setattr(compiled, "elsewhere", [False])
+    for module in (compiled_kernel, architecture):
+        monkeypatch.setattr(module, "has_event_loop", lambda _state: False)
+    monkeypatch.setattr(load_balancer, "LEAN_INTERPRETED_AT_MOST", limit)
+    monkeypatch.setattr(load_balancer, "WORTH_A_LOOK", 0)
+    monkeypatch.setattr(architecture, "MAX_INTERPRETED_EVENTS", limit)
+
+
+@pytest.mark.parametrize("terminal", [True, False])
+def test_runs_are_interpreted_until_the_budget_is_spent(cold, document, terminal, monkeypatch, capsys):
+    monkeypatch.setattr(sys.stderr, "isatty", lambda: terminal)
+    monkeypatch.delitem(sys.modules, "ipykernel", raising=False)
+    with compile_on_demand():
+        runs = [play.prepare(document) for _ in range(4)]
+    summaries = [play.finish(run) for run in runs]  # outside the block: a run keeps its kernel
+    assert [run.measuring.interpreted for run in runs] == [True, True, False, False]
+    assert summaries[0] == summaries[3]
+    assert capsys.readouterr().err == f"{NOTICE}\n" * terminal
+
+
+def test_replications_are_interpreted_with_the_same_result(cold, document):
+    expected = record(document, 1, 0, {})
+    with compile_on_demand():
+        assert repr(record(document, 1, 0, {})) == repr(expected)
+
+
+def test_a_cached_kernel_is_used(document):
+    assert not play.prepare(document).measuring.interpreted
+    with compile_on_demand():
+        assert not play.prepare(document).measuring.interpreted
