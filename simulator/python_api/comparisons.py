@@ -77,7 +77,8 @@ class Comparison:
         if len(self.runs) > MAX_LANES_ON_STAGE:
             raise DistvizError(f"The stage shows at most {MAX_LANES_ON_STAGE} lanes, and this comparison has {len(self.runs)}.")
         with user_errors():
-            return stage_html([load_scenario(run.scenario) for run in self.runs.values()], list(self.runs))
+            runs = self.runs.values()
+            return stage_html([load_scenario(run.scenario) for run in runs], list(self.runs), digests=[run.digest for run in runs])
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write `html()` to a file."""
@@ -98,7 +99,10 @@ class Comparison:
         return display.as_text(self.verdict, self._details())
 
     def _repr_html_(self) -> str:
-        return display.as_html(self.verdict, self._details()) + display.inline_stage(self.html)
+        runs = list(self.runs.values())
+        events = sum(cast(int, run.summary["events"]) for run in runs)
+        stage = display.inline_stage(self.html, runs[0].scenario.document.facts.kernel, events)
+        return display.as_html(self.verdict, self._details()) + stage
 
     def _metric_rows(self) -> dict[str, dict[str, object]]:
         fullest_first = sorted((run.metrics for run in self.runs.values()), key=len, reverse=True)

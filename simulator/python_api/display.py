@@ -36,12 +36,12 @@ def as_html(verdict: str, parts: Iterable[str | Table]) -> str:
     return f'<div class="tex2jax_ignore mathjax_ignore"><p><strong>{escape(verdict)}</strong></p>{rest}</div>'
 
 
-def inline_stage(page: Callable[[], str]) -> str:
+def inline_stage(page: Callable[[], str], kernel: str, events: int) -> str:
     """The stage for a notebook, or the reason why it cannot be shown."""
-    from simulator.python_api.stage import inline
+    from simulator.python_api.stage import inline, too_long_inline
 
     try:
-        return inline(page())
+        return too_long_inline(kernel, events) or inline(page())
     except DistvizError as error:
         return f"<p>{escape(str(error))}</p>"
 

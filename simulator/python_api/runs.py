@@ -159,7 +159,7 @@ class Run:
         from simulator.python_api.stage import stage_html
 
         with user_errors():
-            return stage_html([load_scenario(self.scenario)])
+            return stage_html([load_scenario(self.scenario)], digests=[self.digest])
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write `html()` to a file."""
@@ -175,7 +175,8 @@ class Run:
         return display.as_text(f"{self.scenario.title}, seed {self.seed}: {self.verdict}", self._notes())
 
     def _repr_html_(self) -> str:
-        return display.as_html(self.verdict, self._notes()) + display.inline_stage(self.html)
+        stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, cast(int, self.summary["events"]))
+        return display.as_html(self.verdict, self._notes()) + stage
 
     def _notes(self) -> list[str]:
         prediction = cast(Row | None, self.summary.get("prediction"))

@@ -25,15 +25,16 @@ MAX_LANES = 4
 MAX_TRACE_BYTES = 200_000_000
 """The limit for the traces before they are sampled. It bounds memory and time for a run that would not fit into a file anyway."""
 MAX_INLINE_BYTES = 4_000_000
-"""The limit for one output of a notebook."""
+MAX_INLINE_EVENTS = {"actors": 200_000, "traffic": 50_000_000}
+"""The limits for one output of a notebook. That on events, by kernel, keeps a cell from waiting long for a stage."""
 
 FRAME = """<style>
-.distviz-stage {{ display: block; box-sizing: border-box; width: 100%; height: min(640px, 85vh); min-height: 420px; \
+.distviz-stage {{ display: block; box-sizing: border-box; width: 100%; height: clamp(520px, 85vh, 700px); \
 border: 1px solid #8884; border-radius: 6px; }}
 [data-jp-theme-light="true"] .distviz-stage, .vscode-light .distviz-stage {{ color-scheme: light; }}
 [data-jp-theme-light="false"] .distviz-stage, .vscode-dark .distviz-stage {{ color-scheme: dark; }}
 </style>
-<div><iframe class="distviz-stage" title="{title}" sandbox="allow-scripts allow-downloads" allow="fullscreen; clipboard-write" \
+<div><iframe class="distviz-stage" title="{title}" sandbox="allow-scripts allow-downloads" allow="fullscreen *; clipboard-write *" \
 srcdoc="{page}">Trust this notebook, or run the cell again, to play the stage.</iframe></div>"""
 
 
@@ -56,7 +57,8 @@ def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: i
     with user_errors():
         played = [_play(lane, label, MAX_TRACE_BYTES // len(lanes)) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
     if digests and [lane.summary["digest"] for lane in played] != list(digests):
-        raise DistvizError("The system's code has changed since this run. Simulate it again to see it on the stage.", "system")
+        raise DistvizError("The stage cannot show this run, because the system's code has changed or is not deterministic. "
+                           "Simulate it again.", "system")
     return stage_process.render(Request(played, max(0, min(at_ns, first.duration_ns)), loaded and loaded.path, systems))
 
 
@@ -64,10 +66,15 @@ def inline(html: str) -> str:
     """`html` in an iframe for `_repr_html_`, or a short message if it is too large for a notebook."""
     size = len(html.encode())
     if size > MAX_INLINE_BYTES:
-        return (f"<p>The stage of this run takes {size / 1e6:.1f} MB, and the limit in a notebook is {MAX_INLINE_BYTES / 1e6:.0f} MB. "
-                "Call <code>open()</code> to play it in the browser, or reduce <code>duration_s</code>.</p>")
+        return _not_shown(f"{size / 1e6:.1f} MB", f"{MAX_INLINE_BYTES / 1e6:g} MB")
     title = re.search(r"<title>(.*?)</title>", html, re.DOTALL)
     return FRAME.format(title=title[1] if title else "distviz", page=escape(html))
+
+
+def too_long_inline(kernel: str, events: int) -> str:
+    """The message that replaces the stage in a notebook if its lanes have too many `events` in total, or ""."""
+    limit = MAX_INLINE_EVENTS[kernel]
+    return _not_shown(f"{events:,} events", f"{limit:,}") if events > limit else ""
 
 
 def open_in_browser(html: str, name: str) -> Path:
@@ -78,6 +85,11 @@ def open_in_browser(html: str, name: str) -> Path:
         file.write(html)
     webbrowser.open(Path(path).as_uri())
     return Path(path)
+
+
+def _not_shown(size: str, limit: str) -> str:
+    return (f"<p>The stage is too large for a notebook: {size}, and the limit is {limit}. "
+            "Use <code>.open()</code> or <code>.save(&quot;run.html&quot;)</code>, or reduce <code>duration_s</code>.</p>")
 
 
 def _labels(lanes: Sequence["Scenario"]) -> list[str]:

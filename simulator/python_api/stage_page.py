@@ -21,6 +21,11 @@ from simulator.runs.runs.explanation import explanations_of_unsaved
 from simulator.web.runs.beats import stage_beats
 from simulator.web.sharing import display, html_file
 
+ZLIB_LEVEL = 4
+"""The server's level 9 takes several times as long for a slightly smaller file."""
+MAX_EXPLAINED_EVENTS = 50_000
+"""Explanations need another simulation, so a longer run gets them only if it has a violation."""
+
 urlpatterns = [
     path("runs/<uuid:id>/", HttpResponseNotFound, name="run"),
     path("compare/<uuid:id>/", HttpResponseNotFound, name="compare"),
@@ -37,9 +42,9 @@ def page(request: Request) -> str:
     runs = [_run(lane, number) for number, lane in enumerate(request.lanes)]
     comparison = _comparison(runs) if len(runs) > 1 else None
     max_bytes = html_file.MAX_BLOCKS // len(runs)
-    blocks = [bundle_payloads(lane.payloads.copy, max_bytes).block for lane in request.lanes]
+    blocks = [bundle_payloads(lane.payloads.copy, max_bytes, ZLIB_LEVEL).block for lane in request.lanes]
     beats_ns = [int(str(beat["at_ns"])) for beat in stage_beats(runs, comparison, display.ANONYMOUS)]
-    explanations = [explanations_of_unsaved(run, beats_ns) for run in runs]
+    explanations = [_explanations(run, beats_ns) for run in runs]
     verdicts = [_verdicts(lane) for lane in request.lanes]
     return html_file.assemble(comparison or runs[0], runs, "", blocks, (explanations, verdicts), request.at_ns)
 
@@ -52,7 +57,7 @@ def _run(lane: Lane, number: int) -> Run:
         lane=number, lane_title=lane.label, engine_version=folder.engine_of(lane.document), digest=digest,
         duration_ns=lane.plan.duration_ns, window_ns=lane.plan.window_ns, sample_ns=lane.plan.sample_ns,
         segment_count=len(lane.payloads), progress_ns=lane.plan.duration_ns)
-    run.summary = lane.summary | worker.flagged(run, lane) | advice_for(run)  # type: ignore[arg-type]
+    run.summary = lane.summary | worker.flagged(run, lane) | advice_for(run)
     _unredacted(run)
     return run
 
@@ -69,6 +74,11 @@ def _comparison(runs: list[Run]) -> Comparison:
 def _unredacted(item: Run | Comparison) -> None:
     """Fill the caches that redaction would query: no challenge grades the bug, and the recording is the user's own file."""
     vars(item).update(secret=None, recordings_of=[Recording(visibility=Visibility.PUBLIC)])
+
+
+def _explanations(run: Run, beats_ns: list[int]) -> list[JsonObject]:
+    wanted = run.summary.get("breaches") or run.summary["events"] <= MAX_EXPLAINED_EVENTS
+    return explanations_of_unsaved(run, beats_ns) if wanted else []
 
 
 def _verdicts(lane: Lane) -> JsonObject | None:

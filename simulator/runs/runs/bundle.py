@@ -36,20 +36,20 @@ def bundle_of(run: Run, bytes_at_most: int) -> Bundle:
     return web_jobs.call(_bundle_of, run, bytes_at_most)
 
 
-def bundle_payloads(payloads: Callable[[], Iterable[bytes]], bytes_at_most: int) -> Bundle:
-    """Like `bundle_of`, for the segments that each call of `payloads` returns."""
-    whole = _packed(payloads(), STEPS[0], bytes_at_most)
+def bundle_payloads(payloads: Callable[[], Iterable[bytes]], bytes_at_most: int, level: int = LEVEL) -> Bundle:
+    """Like `bundle_of`, for the segments that each call of `payloads` returns. `level` is zlib's."""
+    whole = _packed(payloads(), STEPS[0], bytes_at_most, level)
     if whole is not None:
         return Bundle(whole, 1)
     found, first, last = None, 1, len(STEPS) - 1
     while first < last:  # binary search: later steps give smaller blocks
         middle = (first + last) // 2
-        block = _packed(payloads(), STEPS[middle], bytes_at_most)
+        block = _packed(payloads(), STEPS[middle], bytes_at_most, level)
         if block is None:
             first = middle + 1
         else:
             found, last = block, middle
-    found = found or _packed(payloads(), STEPS[-1], LONGEST)
+    found = found or _packed(payloads(), STEPS[-1], LONGEST, level)
     if found is None:
         sentence = N_("This run is too long to export as a single file, even if only some of its requests or messages are included. "
                       "Reduce duration_s.")
@@ -69,10 +69,10 @@ def _stored(run: Run) -> Iterator[bytes]:
         yield payload
 
 
-def _packed(payloads: Iterable[bytes], step: tuple[int, int], bytes_at_most: int) -> bytes | None:
+def _packed(payloads: Iterable[bytes], step: tuple[int, int], bytes_at_most: int, level: int) -> bytes | None:
     """The block at one sampling step, or None if it exceeds `bytes_at_most`."""
     every = {"requests": step[0], "messages": step[0], "timers": step[1]}
-    compressor, block = zlib.compressobj(LEVEL), bytearray()
+    compressor, block = zlib.compressobj(level), bytearray()
     for payload in payloads:
         content = codec.thinned(payload, every)
         block += compressor.compress(len(content).to_bytes(LENGTH, "little") + content)

@@ -4,6 +4,7 @@ static/distviz/sharing/bootstrap.js is the file's first script and describes its
 """
 
 import json
+import re
 import zlib
 from base64 import b64encode
 from collections.abc import Iterable, Sequence
@@ -39,6 +40,8 @@ MAX_BLOCKS = 1_800_000
 STYLES = ("vendor/uplot.css", *(
     f"distviz/style/{name}.css" for name in ("base", "charts", "stage", "story", "spacetime", "judge", "sharing", "stage_small")))
 """The base stylesheet, then those of templates/_stage_styles.html."""
+
+WORD = re.compile(r"\w+")
 
 BOOTSTRAP = "distviz/sharing/bootstrap.js"
 ENTRY = "distviz/sharing/opened_file.js"
@@ -133,10 +136,10 @@ def _texts(sources: str) -> JsonObject:
 @lru_cache(maxsize=8)
 def _texts_in(_language: str, sources: str) -> JsonObject:
     catalogue = json.loads(JSONCatalog(packages=["simulator.web"]).get(None).content)["catalog"]
-    words = set(sources.split())
+    words = set(WORD.findall(sources))
 
     def occurs(text: str) -> bool:
-        return words.issuperset(text.split()[1:-1]) and text in sources  # the first test saves most searches
+        return words.issuperset(WORD.findall(text)) and text in sources  # the first test saves most searches
 
     return {text: translated for text, translated in catalogue.items()
             if any(map(occurs, {text, json.dumps(text, ensure_ascii=False)[1:-1]}))}

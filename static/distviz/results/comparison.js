@@ -16,7 +16,7 @@ import { isServed } from "./service.js";
 import { differences, tableCsv } from "./differences.js";
 
 /** lanes: [{run, colour, title}]; cursor: signal of the playback time (ns); kernel: see stage/adapters.js. */
-export function Comparison({ lanes, cursor, kernel, system }) {
+export function Comparison({ lanes, cursor, kernel, system, readOnly = false }) {
   const told = lanes.map(({ run, title }) => ({ title, summary: run.summary }));
   const measures = kernel.measures(told.map((lane) => lane.summary), system);
   for (const { store } of lanes) store.revision.value;
@@ -41,7 +41,7 @@ export function Comparison({ lanes, cursor, kernel, system }) {
     ${told.every(({ summary }) => summary?.changes) && html`<${ProxyChanges} choices=${ranked(told)} />`}
     <div class="results-files">
       <button type="button" class="button small" onClick=${() => download(measures, told)} disabled=${!sentence}>${t("Table (CSV)")}</button>
-      ${lanes[0].run.comparison && html`<${Copy} text=${() => linkTo(lanes[0].run.comparison, cursor)} label=${t("Copy the link to this comparison")} />`}
+      ${!readOnly && lanes[0].run.comparison && html`<${Copy} text=${() => linkTo(lanes[0].run.comparison, cursor)} label=${t("Copy the link to this comparison")} />`}
     </div>
   </div>`;
 }

@@ -18,7 +18,7 @@ export function Results({ lanes, cursor, kernel, system, open, experiment = null
   if (list.length === 0) return html`<p class="results-quiet">${t("No results yet.")}</p>`;
   const lane = list[Math.min(chosen, list.length - 1)];
   return html`<section class="results" aria-label=${t("Results")}>
-    ${list.length > 1 && html`<${Comparison} lanes=${list} cursor=${cursor} kernel=${kernel} system=${system} />
+    ${list.length > 1 && html`<${Comparison} lanes=${list} cursor=${cursor} kernel=${kernel} system=${system} readOnly=${readOnly} />
       <div class="results-lanes" role="group" aria-label=${t("Lane details")}>
         ${list.map((one, i) => html`<button type="button" class="button small" key=${one.run.id} aria-pressed=${one === lane} onClick=${() => setChosen(i)}>${one.title}</button>`)}
       </div>`}

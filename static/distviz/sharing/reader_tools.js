@@ -1,4 +1,5 @@
-// The toolbar of a read-only stage: a link to the interactive one, and in a saved file the language and theme switches.
+// The toolbar of a read-only stage: a link to the interactive one, in a saved file the language and theme switches, and in
+// a notebook the full-screen button.
 
 import { html, useEffect, useState } from "../lib/html.js";
 import { icon } from "../lib/icons.js";
@@ -9,9 +10,10 @@ import { onThemeChange } from "../lib/canvas.js";
 const NAMES = { en: ["EN", "English"], "zh-hans": ["中文", "中文"] };
 
 export function ReaderTools({ desk }) {
-  const { original, languages, language } = desk.reader;
+  const { original, languages, language, inline } = desk.reader;
   return html`${original && html`<${Original} desk=${desk} look="small reader-original" words=${t("Open in distviz")} />`}
-    ${languages && html`<${Languages} all=${languages} current=${language} /><${Colours} />`}`;
+    ${languages && html`<${Languages} all=${languages} current=${language} /><${Colours} />`}
+    ${inline && document.fullscreenEnabled && html`<${FullScreen} />`}`;
 }
 
 /** Opens the interactive stage at the current moment in a new tab. Renders nothing if its URL is unknown. */
@@ -29,6 +31,13 @@ export function Original({ desk, look, words }) {
   };
   return html`<a class=${`button ${look}`} href=${address} target="_blank" rel="noopener" title=${t("Open this run in distviz to modify it")}
     onPointerDown=${updateHref} onClick=${updateHref}><span>${words}</span> ${icon("away")}</a>`;
+}
+
+/** A notebook's output is too small for the inspector beside the picture. */
+function FullScreen() {
+  const toggle = () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen());
+  const text = t("Full screen");
+  return html`<button type="button" class="button quiet icon" aria-label=${text} title=${text} onClick=${toggle}>${icon("expand")}</button>`;
 }
 
 function Languages({ all, current }) {

@@ -27,7 +27,7 @@ export class Desk {
   constructor({ runs, comparison, system, t_ns, who, scenario, trial, challenge, loopback, read_only, ...more }, kernel) {
     this.system = system;
     /** On a stage that only shows, in a frame or in a file: {original: the address of the real one, or null; languages, language: of a file}; else null. */
-    this.reader = read_only ? { original: more.original, languages: more.languages, language: more.language, serverless: more.serverless } : null;
+    this.reader = read_only ? { original: more.original, languages: more.languages, language: more.language, serverless: more.serverless, inline: more.inline } : null;
     /** Whether no other computer can reach the server. */
     this.loopback = loopback === true;
     learnTimes(system);
