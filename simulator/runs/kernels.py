@@ -13,7 +13,8 @@ def compile_on_demand() -> AbstractContextManager[None]:
 
     A large run compiles and caches the kernel. That is reported once on standard error, in a terminal or a notebook.
     """
-    pending = [NOTICE] if (sys.stderr and sys.stderr.isatty()) or "ipykernel" in sys.modules else []
+    terminal = sys.stderr is not None and sys.stderr.isatty()
+    pending = [f"\r{NOTICE}"] if terminal else [NOTICE] if "ipykernel" in sys.modules else []  # \r: overwrite a progress bar
 
     def report() -> None:
         if pending:

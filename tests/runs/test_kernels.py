@@ -43,7 +43,7 @@ def test_runs_are_interpreted_until_the_budget_is_spent(cold, document, terminal
     summaries = [play.finish(run) for run in runs]  # outside the block: a run keeps its kernel
     assert [run.measuring.interpreted for run in runs] == [True, True, False, False]
     assert summaries[0] == summaries[3]
-    assert capsys.readouterr().err == f"{NOTICE}\n" * terminal
+    assert capsys.readouterr().err == f"\r{NOTICE}\n" * terminal
 
 
 def test_replications_are_interpreted_with_the_same_result(cold, document):
