@@ -165,7 +165,7 @@ def _wrong(problem: dict, path: tuple, found: tuple, prefix: str) -> Mistake:
     given, choices = problem.get("input"), choices_of(schema, root)
     meant = [] if not isinstance(given, str) else [given] if given in choices else similar(given, choices)
     if "discriminator" in schema:  # a name where its object belongs
-        meant = [json.dumps({tags(schema)["name"]: one}) for one in meant]
+        meant = [f"{dotted((*path, tags(schema)['name']))}={one}" for one in meant]
     return Mistake(field, wrong_value(field or "document", wants(schema, root), [one for one in meant if one != given]))
 
 

@@ -40,13 +40,14 @@ def choices_of(schema: Schema, root: Schema) -> list[str]:
 
 
 def unknown_field(field: str, path: Sequence[object], valid: Sequence[str], others: Iterable[OptionPath]) -> Phrase:
-    """The error for the unknown `path`, whose siblings are `valid`. Without a similar sibling, options in other groups are suggested."""
+    """The error for the unknown `path`, whose siblings are `valid`. It may also be the name of an option in another group."""
     *owner, name = map(str, path)
     paths = sorted((other.path for other in others), key=len)
     meant = [(*owner, one) for one in similar(name, valid)] + [one for one in paths if one[-1] == name and list(one[:-1]) != owner]
     if not meant:
-        names = similar(name, {one[-1]: None for one in paths})
-        meant = [one for one in paths if one[-1] in names]
+        below = [one for one in paths if list(one[:len(owner)]) == owner]
+        names = similar(name, {one[-1]: None for one in below})
+        meant = [one for one in below if one[-1] in names]
     if not meant:
         return Phrase(N_("Unknown field {field}. Valid fields: {names}."), field=field, names=", ".join(valid) or "-")
     return Phrase(N_("Unknown field {field}. Did you mean {similar}? Valid fields: {names}."), field=field,

@@ -101,8 +101,8 @@ def _prediction(page: Page, prediction: Fields) -> None:
     for name, title in (_LATENCIES | {"failed": "Failed"}).items():
         figure, show = prediction.part(name), number if name == "failed" else duration
         if figure.get("value") is not None:
-            rows.append((title, Styled(show(figure.number("value")), "bold"), f"{show(figure.number('low'))} to {show(figure.number('high'))}",
-                         show(prediction.number(f"logged.{name}"))))
+            value, low, high = (show(figure.number(part)) for part in ("value", "low", "high"))
+            rows.append((title, Styled(value, "bold"), f"{low} to {high}", show(prediction.number(f"logged.{name}"))))
     page.table(("", "Predicted", "Interval", "In the log"), rows)
     for note in prediction.texts("notes"):
         page.item(Tone.WARNING, note)

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from simulator.scenarios.document import ScenarioDocument
 
 Row = dict[str, object]
-_OF_THE_SCENARIO = (("duration_s", "Simulated time", "s"), ("warm_up_s", "Warm-up that the statistics leave out", "s"), ("seed", "Seed", ""))
+_OF_THE_SCENARIO = (("duration_s", "Simulated time", "s"), ("warm_up_s", "Warm-up that is not measured", "s"), ("seed", "Seed", ""))
 
 
 def scenarios() -> list[Row]:
@@ -75,8 +75,8 @@ def options(document: "ScenarioDocument") -> Iterator[Row]:
     from simulator.scenarios.wants import schema_of, wants
 
     for key, title, unit in _OF_THE_SCENARIO:
-        yield {"key": key, "title": title, "value": getattr(document, key), "default": type(document).model_fields[key].default, "unit": unit,
-               "choices": [], "allowed": "a number" if unit else "an integer", "description": title}
+        yield {"key": key, "title": title, "value": getattr(document, key), "default": type(document).model_fields[key].default,
+               "unit": unit, "choices": [], "allowed": "a number" if unit else "an integer", "description": title}
     root = schema_of(document.facts.config)
     for option in option_paths(root, document.config):
         if not option.is_group:

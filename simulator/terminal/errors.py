@@ -1,5 +1,6 @@
 """Turns the errors of the Python API and of custom systems into a command's one-sentence errors."""
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -7,6 +8,14 @@ from django.core.management.base import CommandError
 
 from simulator.runs import Mistake
 from simulator.terminal.command import TerminalCommand
+
+_FLAGS = {"seeds": "--seeds", "first_seed": "--first-seed", "warm_up_s": "--warm-up", "axes": "--vary", "server": "--server",
+          "token": "--token"}
+
+
+def with_flag(message: str) -> str:
+    """A message of the Python API, with the option in place of the argument that it begins with."""
+    return re.sub(rf"^({'|'.join(_FLAGS)})(?= must )", lambda name: _FLAGS[name[1]], message)
 
 
 @contextmanager
@@ -23,7 +32,7 @@ def reported_errors(command: TerminalCommand) -> Iterator[None]:
     except Mistake as error:
         raise CommandError(f"{error.sentence} {ANSWERS.get(error.field, '')}".strip()) from None
     except DistvizError as error:
-        raise CommandError(str(error)) from None
+        raise CommandError(with_flag(str(error))) from None
     except NodeError as error:
         raise CommandError(str(folder.custom_error_message(error) or error)) from None
     except BrokenPipeError:

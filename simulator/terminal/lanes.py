@@ -1,4 +1,4 @@
-"""Turns the lanes and --vary options of `compare` into option sets."""
+"""Turns the lanes of `compare` into option sets, and the --vary options of `experiment` into axes."""
 
 from collections.abc import Mapping, Sequence
 from itertools import product
@@ -8,6 +8,7 @@ from django.core.management.base import CommandError
 
 from simulator.scenarios.document import ScenarioDocument
 from simulator.terminal.arguments import split_commas, value_of
+from simulator.terminal.fields import Fields
 
 MAX_LANES = 4
 CURRENT = "current"
@@ -35,6 +36,22 @@ def lanes_of(document: ScenarioDocument, words: Sequence[str], varied: Mapping[s
     if list(lanes) == [CURRENT]:
         raise CommandError("Name another lane to compare the current setup with.")
     return lanes if count > 1 else {CURRENT: {}, **lanes}
+
+
+def axis_of(document: ScenarioDocument, key: str, typed: Sequence[str]) -> tuple[str, list[object]]:
+    """The path and values of an experiment's axis for --vary KEY=A,B."""
+    key = key.removeprefix("config.")
+    if document.system == "load_balancer" and key in ("strategy", "strategy.name"):
+        from simulator.runs.management.proxy_terms import strategy_for
+
+        return "strategy", [value_of(text) if text.startswith("{") else strategy_for(text) or {"name": text} for text in typed]
+    if key.endswith(".law"):  # the other options of a distribution depend on it, so the whole object is replaced
+        return key.removesuffix(".law"), [{"law": text} for text in typed]
+    values = [next(iter(_option(document, key, text).values())) for text in typed]
+    groups = [Fields(value[0]) for value in values if isinstance(value, list) and len(value) == 1]
+    if key == "servers" and len(groups) == len(values) and not any(text.startswith("[") for text in typed):
+        return "servers.0.count", [group.count("count") for group in groups]
+    return key, values
 
 
 def _named(document: ScenarioDocument, word: str) -> Options:

@@ -72,7 +72,7 @@ def _requests(page: Page, summary: Fields) -> None:
         Figure("Throughput", quantity(summary.get("throughput_per_s"), "1/s"))]
     if stop:
         figures.append(Figure("In flight at the end", number(stop.number("in_flight")),
-                              f"given up to {quantity(stop.get('limit_s'), 's')} to finish"))
+                              f"allowed {quantity(stop.get('limit_s'), 's')} to finish"))
     if summary.get("cache_hit_ratio") is not None:
         figures.append(Figure("Cache hit rate", percent(summary.number("cache_hit_ratio"))))
     if closed:
@@ -86,26 +86,27 @@ def _objective(page: Page, objective: Fields) -> None:
     if not objective:
         return
     page.section("SLO")
-    figures = [Figure("Unsuccessful", percent(objective.number("unanswered_share")),
+    figures = [Figure("Unsuccessful", percent(objective.number("unanswered_share"), decimals=2),
                       f"limit {number(100 * (objective.number('failure_share') or 0), 6)} %"),
                Figure("Error budget used: errors", percent(objective.number("failure_budget")))]
     if objective.get("below_ms") is not None:
-        figures[:0] = [Figure(f"Succeeded within {duration(objective.number('below_ms'))}", percent(objective.number("timely_share")),
+        timely = percent(objective.number("timely_share"), decimals=2)
+        figures[:0] = [Figure(f"Succeeded within {duration(objective.number('below_ms'))}", timely,
                               f"target {number(100 * (objective.number('percentile') or 0), 6)} %"),
                        Figure("Error budget used: latency", percent(objective.number("late_budget")))]
     page.figures(figures)
 
 
 def _by_type(page: Page, summary: Fields) -> None:
-    def row(name: str, one: Fields) -> list[Cell]:
+    def row(one: Fields) -> list[Cell]:
         latencies = (UNKNOWN if summary.get("stable") is False else duration(one.number(f"latency_ms.{key}")) for key in _BRIEF)
-        return [name, *(number(one.number(key)) for key in ("sent", "ok", "failed") if key in one.raw), *latencies]
+        return [one.text("name"), *(number(one.number(key)) for key in ("sent", "ok", "failed") if key in one.raw), *latencies]
 
     page.section("By request class")
-    _table(page, ("Class", "Sent", "Succeeded", "Failed", "Mean", "p50", "p99"), [row(one.text("name"), one) for one in summary.rows("classes")])
+    _table(page, ("Class", "Sent", "Succeeded", "Failed", "Mean", "p50", "p99"), [row(one) for one in summary.rows("classes")])
     if len(requests := summary.rows("requests")) > 1:
         page.section("By request type")
-        _table(page, ("Request", "Succeeded", "Failed", "Mean", "p50", "p99"), [row(one.text("name"), one) for one in requests])
+        _table(page, ("Request", "Succeeded", "Failed", "Mean", "p50", "p99"), [row(one) for one in requests])
     if users := summary.part("users"):
         page.section("Legitimate users")
         page.figures([Figure("Succeeded", number(users.number("ok"))), Figure("Failed", number(users.number("fail"))),

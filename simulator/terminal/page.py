@@ -134,29 +134,32 @@ class Page:
             for line in below:
                 self._row([line], [labels + values + 1], right=[True])
 
-    def table(self, head: Sequence[str], rows: Iterable[Sequence[Cell]], align: str = "") -> None:
+    def table(self, head: Sequence[str], rows: Iterable[Sequence[Cell]], align: str = "", keys: int = 1) -> None:
         """`align` has "<" for each column of text and ">" for numbers; by default only the first is text. An empty `head` is not shown.
 
-        If the screen is too narrow, a last column of text moves below its row, and other columns continue in a second table.
+        If the screen is too narrow, a last column of text moves below its row, and numbers continue in a second table,
+        which repeats the first `keys` columns.
         """
         body = [[self._text(cell) for cell in row] for row in rows]
         if body:
             titles = [self._text(Styled(title, "dim")) for title in head or [""] * len(body[0])]
-            self._table(titles, body, [side == ">" for side in align or "<".ljust(len(titles), ">")])
+            self._table(titles, body, [side == ">" for side in align or "<".ljust(len(titles), ">")], max(1, keys))
 
-    def _table(self, head: list[Text], body: list[list[Text]], right: list[bool]) -> None:
+    def _table(self, head: list[Text], body: list[list[Text]], right: list[bool], keys: int) -> None:
         room = self._room()
         least = [min(_least_width(title, [row[index] for row in body], right[index]), room) for index, title in enumerate(head)]
         shown = next(count for count in range(len(head), 0, -1) if count == 1 or sum(least[:count]) + GAP * (count - 1) <= room)
-        if shown < len(head) and right[-1] and len(head) > 2:
-            shown = max(2, min(shown, -(-(len(head) + 1) // 2)))
-            for columns in (range(shown), (0, *range(shown, len(head)))):
-                self._table([head[at] for at in columns], [[row[at] for at in columns] for row in body], [right[at] for at in columns])
-                self.space()
+        if shown < len(head) and right[-1] and len(head) > keys + 1:
+            shown = max(keys + 1, min(shown, (len(head) + keys + 1) // 2))
+            for part in (range(shown), (*range(keys), *range(shown, len(head)))):
+                self._table([head[at] for at in part], [[row[at] for at in part] for row in body], [right[at] for at in part], keys)
+                if part == range(shown):
+                    self.space()
             return
         widths = [min(room, max(row[index].cell_len for row in (head, *body))) for index in range(shown)]
         while sum(widths) + GAP * (shown - 1) > room:
-            widths[max((index for index in range(shown) if widths[index] > least[index]), key=widths.__getitem__)] -= 1
+            *_order, widest = max((right[at], widths[at], at) for at in range(shown) if widths[at] > least[at])  # titles wrap before text
+            widths[widest] -= 1
         if any(head[:shown]):
             self._row(head[:shown], widths, right)
         for row in body:

@@ -42,7 +42,7 @@ def write_run(page: Page, document: ScenarioDocument, seed: int, summary: Fields
     page.section("Run")
     page.figures([Figure("Events", number(summary.number("events"))), Figure("Engine version", summary.text("engine_version"))])
     page.prose(Styled(f"Digest {summary.text('digest')}", "dim"))
-    return found[0]
+    return found[0]._replace(detail=advice.text("prediction.sentence") or found[0].detail)
 
 
 def write_findings(page: Page, found: Sequence[Finding]) -> None:
@@ -57,7 +57,7 @@ def write_context(page: Page, document: ScenarioDocument, *more: str, like: Sequ
     """A line that says what was simulated, without what differs in one of the variants `like`."""
     parts = [part for part in _described(document) if all(part in _described(other) for other in like)]
     page.section()
-    page.prose(Styled(" · ".join(dict.fromkeys([*parts, *more])), "dim"))
+    page.prose(Styled((" · " if page.screen.is_terminal else "; ").join(dict.fromkeys([*parts, *more])), "dim"))
 
 
 def write_ending(page: Page, verdict: Finding, commands: Iterable[tuple[str, str]]) -> None:
@@ -67,7 +67,7 @@ def write_ending(page: Page, verdict: Finding, commands: Iterable[tuple[str, str
         page.command(purpose, command)
     if page.screen.is_terminal and len(page) + 2 > shutil.get_terminal_size().lines:
         page.section()
-        page.verdict(verdict.tone, verdict.sentence)
+        write_findings(page, [verdict])
 
 
 def action_text(action: Fields) -> str:

@@ -23,13 +23,13 @@ def number(value: float | None, digits: int = 3) -> str:
     return text.rstrip("0").rstrip(".") if decimals else text
 
 
-def percent(share: float | None) -> str:
-    """A fraction as a percentage with one decimal, or more where it is close to 0 or 100 %."""
+def percent(share: float | None, decimals: int = 1) -> str:
+    """A fraction as a percentage, with more decimals where it is close to 0 or 100 %."""
     if share is None or not isfinite(share):
         return UNKNOWN
     if share in (0, 1):
         return f"{100 * share:.0f} %"
-    decimals = next((count for count in range(1, 7) if round(100 * share, count) not in (0, 100)), 1)
+    decimals = next((count for count in range(decimals, 10) if round(100 * share, count) not in (0, 100)), decimals)
     return f"{100 * share:,.{decimals}f} %"
 
 
@@ -43,7 +43,7 @@ def duration(ms: float | None) -> str:
     if ms is None or not isfinite(ms):
         return UNKNOWN
     for size, least, symbol in _TIME_UNITS:
-        if abs(ms) >= size * least * 0.9995:
+        if abs(ms) >= size * least:
             return f"{number(ms / size)} {symbol}"
     return f"{number(ms * 1000)} µs" if ms else "0 ms"
 

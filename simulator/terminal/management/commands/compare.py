@@ -91,14 +91,16 @@ class Command(TerminalCommand):
             yield "Play the lanes side by side in the browser:", command_line(
                 ["compare", *scenario, *words, *self.flags("vary", "seed"), *same, "--open"])
         documents = [run.scenario.document for run in comparison.runs.values()]
-        if documents[0].facts.has_experiments and self.options["vary"] and not words:
-            yield "Repeat it over many seeds, with confidence intervals:", command_line(["experiment", *scenario, *self.flags("vary"), *same])
-        elif len(names := {one.config.get("strategy", {}).get("name"): None for one in documents}) == len(documents):
-            vary = ["--vary", f"strategy.name={','.join(names)}"]
+        vary = [] if words else self.flags("vary")
+        if not self.options["vary"] and all(one.config | {"strategy": 0} == documents[0].config | {"strategy": 0} for one in documents):
+            names = list({one.config.get("strategy", {}).get("name"): None for one in documents})
+            vary = ["--vary", f"strategy={','.join(names)}"] if len(names) == len(documents) else []
+        if vary and documents[0].facts.has_experiments:
             yield "Repeat it over many seeds, with confidence intervals:", command_line(["experiment", *scenario, *vary, *same])
 
 
 def _json(comparison: "Comparison", lanes: Mapping[str, Mapping[str, object]]) -> str:
     rows = [{"label": label, "options": lanes[label], "summary": run.summary} for label, run in comparison.runs.items()]
-    result = {"verdict": comparison.verdict, "seed": next(iter(comparison.runs.values())).seed, "warnings": comparison.warnings, "lanes": rows}
+    seed = next(iter(comparison.runs.values())).seed
+    result = {"verdict": comparison.verdict, "seed": seed, "warnings": comparison.warnings, "lanes": rows}
     return json.dumps(result, indent=1, ensure_ascii=False, allow_nan=False)

@@ -11,6 +11,7 @@ from simulator.runs.management.commands import hunt
 from simulator.terminal.arguments import add_output, add_workers, output_path, workers
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import TerminalCommand, command_line
+from simulator.terminal.errors import with_flag
 from simulator.terminal.fields import Fields
 
 if TYPE_CHECKING:
@@ -67,7 +68,7 @@ class Command(TerminalCommand, hunt.Command):
             self._from_server = (shrinking,)
             return tally
         except DistvizError as error:
-            raise CommandError(str(error)) from None
+            raise CommandError(with_flag(str(error))) from None
         except BaseException:
             self.progress.close()  # the base command may write to standard error
             raise

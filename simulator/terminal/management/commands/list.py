@@ -100,8 +100,9 @@ def _matching(kind: str, rows: Sequence[Row], words: Sequence[str], subject: str
 
     terms = search_terms() if words and kind == "scenarios" else {}
     systems = {_folded(str(row["system"])) for row in rows if kind == "scenarios"}
-    contents = [_folded(" ".join([*map(str, row.values()), *(term for key in Fields(row).texts("concepts") for term in terms.get(key, ()))]))
-                for row in rows]
+    searched = [[row["key"], row["title"]] if kind == "options" else
+                [*row.values(), *(terms.get(key, "") for key in Fields(row).texts("concepts"))] for row in rows]
+    contents = [_folded(" ".join(map(str, values))) for values in searched]
     found = [row for row, content in zip(rows, contents, strict=True)
              if all(word == _folded(str(row["system"])) if word in systems else word in content for word in map(_folded, words))]
     if found:
@@ -130,5 +131,6 @@ def _next(kind: str, first: Fields) -> Iterator[tuple[str, list[str]]]:
     elif kind == "bugs":
         from simulator.terminal.catalogue import scenarios
 
-        for row in [row for row in scenarios() if row["system"] == first.text("system")][:1]:
-            yield "Hunt for a planted bug:", ["hunt", str(row["key"]), "--set", f"faulty={key}"]
+        keys = [str(row["key"]) for row in scenarios() if row["system"] == first.text("system")]
+        if keys:
+            yield "Hunt for a planted bug:", ["hunt", min(keys, key=lambda one: "bug" not in one), "--set", f"faulty={key}"]

@@ -1,0 +1,71 @@
+"""The commands as processes: a real terminal, Ctrl-C, closed pipes, --open, and what they import."""
+
+import os
+import pty
+import re
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import psutil
+import pytest
+
+from tests.terminal.processes import read, run, start
+
+pytestmark = pytest.mark.proof
+
+
+def test_a_pipe_needs_no_rich_and_list_needs_no_system():
+    piped = run("simulate", "paxos-duel", python=["-X", "importtime"])
+    assert piped.out.startswith("metrics.") and " simulator.terminal.command\n" in piped.err and " rich" not in piped.err
+    listed = run("list", python=["-X", "importtime"])
+    assert "paxos-duel" in listed.out and not re.search(r" (numpy|pydantic|simulator\.systems\.\w+)\n", listed.err)
+
+
+def test_an_unknown_key_gets_a_suggestion_and_only_a_pipe_gets_all_keys():
+    on_terminal, piped = run("simulate", "paxos-dual", terminal=True), run("simulate", "paxos-dual")
+    assert on_terminal.code == piped.code == 1
+    assert "Did you mean paxos-duel?" in on_terminal.out and "distviz list" in on_terminal.out and "raft" not in on_terminal.out
+    assert "raft-first-election" in piped.err
+    assert r"a\x1b[2Jb" in run("simulate", "paxos-duel", "--set", "a\x1b[2Jb=1", terminal=True).out
+
+
+def test_ctrl_c_ends_a_hunt_with_its_workers_and_its_progress_bar():
+    reading, writing = pty.openpty()
+    process = start(["hunt", "paxos-bug", "--seeds", "10000000", "--jobs", "2"], subprocess.PIPE, writing)
+    os.close(writing)
+    try:
+        before = read(reading, lambda data: b" of 10,000,000 seeds" in data and psutil.Process(process.pid).children())
+        children = psutil.Process(process.pid).children(recursive=True)
+        os.killpg(process.pid, signal.SIGINT)
+        after = read(reading)  # it ends once no process has the terminal open
+        assert process.communicate()[0] == b"" and process.returncode == 130
+    finally:
+        process.kill()
+        os.close(reading)
+    assert children and b"Searching" in before
+    assert b"Traceback" not in after and b"Warning" not in after and b"Interrupted." in after
+    assert b"\x1b[?25h" in after, "the cursor is visible again"
+
+
+def test_a_closed_pipe_gives_no_traceback():
+    reading, writing = os.pipe()
+    os.close(reading)
+    process = start(["list"], writing, subprocess.PIPE)
+    os.close(writing)
+    assert process.communicate()[1] == b"" and process.returncode == 141
+
+
+@pytest.mark.parametrize("words", [
+    ("simulate", "paxos-duel"), ("hunt", "paxos-bug", "--seeds", "40", "--jobs", "1"), ("compare", "paxos-duel"),
+    ("experiment", "mapreduce-word-count", "--vary", "network.loss=0,0.01", "--seeds", "2", "--jobs", "1")], ids=lambda words: words[0])
+def test_open_gives_the_browser_a_file_and_leaves_the_output_alone(tmp_path, words):
+    browser = tmp_path / "browser"
+    browser.write_text(f"#!{sys.executable}\nimport sys\nopen({str(tmp_path / 'opened')!r}, 'w').write(sys.argv[1])\n")
+    browser.chmod(0o700)
+    result = run(*words, "--open", BROWSER=str(browser), TMPDIR=str(tmp_path))
+    assert result.code == 0, result.err
+    page = Path(re.fullmatch(r"Opening (.*) in the browser\.\n", result.err)[1])
+    assert (tmp_path / "opened").read_text() == page.as_uri() and page.read_text(encoding="utf-8").lstrip().lower().startswith("<!doctype")
+    assert result.out == run(*words).out
