@@ -11,18 +11,22 @@ Paste this into a notebook, or run: python distviz-experiment-{id}-notebook.py
 import csv
 import io
 import json
+import os
 import re
 from urllib.request import Request, urlopen
 
 SERVER = "{server}"
 EXPERIMENT = "{id}"
-COOKIE = ""  # "sessionid=...", if the experiment is private
+TOKEN = os.environ.get("DISTVIZ_TOKEN", "")  # an API token, if the experiment is private: create one under your name in the page header
+COOKIE = ""  # or "sessionid=...", if you have no account
 GUARD = re.compile({guard!a})  # the apostrophe before text that looks like a formula
 
 
 def fetch(path):
     """Download `path`, relative to the URL of the experiment."""
-    with urlopen(Request(f"{{SERVER}}api/experiments/{{EXPERIMENT}}/{{path}}", headers={{"Cookie": COOKIE}})) as answer:
+    request = Request(f"{{SERVER}}api/experiments/{{EXPERIMENT}}/{{path}}")
+    request.add_unredirected_header(*(("Authorization", f"Bearer {{TOKEN}}") if TOKEN else ("Cookie", COOKIE)))
+    with urlopen(request) as answer:
         return answer.read()
 
 
