@@ -13,9 +13,9 @@ from simulator.web.experiments.report_plots import COLOURS, HIGH, LEFT, MARKS, W
 MAX_LINES, MAX_BARS = len(COLOURS), 40
 LOG_RATIO = 30
 """The y-axis is logarithmic if its values differ by more than this factor."""
-ROW_PX, CHARACTER_PX, VALUE_PX, MAX_LABEL = 22, 6.6, 130, 44
+ROW_PX, CHARACTER_PX, VALUE_PX, MAX_LABEL = 22, 6.2, 130, 48
 
-STYLE = (".distviz-chart text{font:12px system-ui,sans-serif;fill:currentColor}.distviz-chart .end{text-anchor:end}"
+STYLE = (".distviz-chart text{font:11px system-ui,sans-serif;fill:currentColor}.distviz-chart .end{text-anchor:end}"
          ".distviz-chart .middle{text-anchor:middle}.distviz-chart .grid{stroke:currentColor;opacity:.2}")
 
 

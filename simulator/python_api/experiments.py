@@ -47,7 +47,7 @@ def experiment(scenario: Source, axes: Axes | None = None, *, options: Options |
         raise DistvizError("token is only used with server. Pass the server's URL too.", "server")
     if sizing is not None and not isinstance(sizing, Mapping):
         raise DistvizError('sizing must be a mapping, such as {"low": 2, "high": 16, "below_ms": 500}.', "sizing")
-    loaded = _load(scenario, options, objective, duration_s, actions)
+    loaded = _load(scenario, options, objective, duration_s, warm_up_s, actions)
     with user_errors():
         listed = _listed(axes) if axes is not None else [] if sizing is not None else _default_axes(loaded.document)
     with _named_axes(loaded.document, listed), user_errors():
@@ -69,8 +69,10 @@ def experiment(scenario: Source, axes: Axes | None = None, *, options: Options |
 
 
 def _load(scenario: Source, options: Options | None, objective: str | Mapping[str, object] | None, duration_s: float | None,
-          actions: Iterable[ActionLike]) -> Scenario:
+          warm_up_s: float | None, actions: Iterable[ActionLike]) -> Scenario:
     more: dict[str, object] = {} if duration_s is None else {"duration_s": duration_s}
+    if duration_s is not None and warm_up_s is not None:  # the scenario's own warm-up may be longer than the new duration
+        more["warm_up_s"] = warm_up_s
     if isinstance(objective, Mapping):
         more["objective"], objective = objective, None
     if options is None or isinstance(options, Mapping):  # load_scenario rejects anything else
@@ -90,7 +92,10 @@ def _listed(axes: Axes) -> list[Axis]:
 def _default_axes(document: ScenarioDocument) -> list[Axis]:
     if not document.facts.has_experiments:
         return []  # the plan reports it
-    return kind_of(document).default_axes(document, cast(list[AxisOption], axis_options(document)))[0]
+    axes, _for_sizing = kind_of(document).default_axes(document, cast(list[AxisOption], axis_options(document)))
+    if not axes:
+        raise DistvizError("This scenario has no default axes. Pass axes: a list of values for each option's dotted path.", "axes")
+    return axes
 
 
 def _recordings(cells: Iterable[ScenarioDocument], loaded: Scenario) -> dict[str, Recording]:

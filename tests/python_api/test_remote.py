@@ -1,0 +1,199 @@
+"""Experiments and hunts on a real server: the same results as local ones and as REST's exports, and the errors that it can cause."""
+
+import csv
+import io
+import re
+import runpy
+from dataclasses import replace
+from urllib.parse import urlencode
+
+import pytest
+
+import distviz
+from simulator.python_api import remote
+from tests.own_folder import opened
+from tests.python_api.experiment_cases import CASES, RING, STRATEGIES, arguments, queued_log
+from tests.stack import Stack, Visitor
+
+pytestmark = [pytest.mark.proof, pytest.mark.stack]
+
+JOB_FIELDS = {"id", "phase", "compiled", "unattended", "seconds", "remaining_s", "error", "created"}
+"""The fields of results.json that describe the job on the server, not the experiment."""
+LONG = dict(scenario="mapreduce-slow-disk", axes={"backups.on": [False, True]}, seeds=1000)
+
+
+@pytest.fixture(scope="module")
+def server(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("systems")
+    (folder / "token_ring.py").write_text(RING)
+    stack = Stack(tmp_path_factory.mktemp("remote"), DISTVIZ_SYSTEMS=str(folder))
+    yield stack.start()
+    stack.stop()
+
+
+@pytest.fixture(scope="module")
+def owner(server):
+    return Visitor(server).become_administrator()
+
+
+@pytest.fixture(scope="module")
+def there(server, owner):
+    return {"server": server.url, "token": new_token(owner, "write")}
+
+
+@pytest.fixture
+def ring(tmp_path):
+    (path := tmp_path / "systems").mkdir()
+    with opened(path) as folder:
+        folder.save("token_ring.py", RING)
+        yield folder
+
+
+def new_token(owner, scope):
+    form = urlencode({"name": "tests", "scope": scope, "days": 90}).encode()
+    return re.search(r"distviz_\w{64}", owner.send("/accounts/tokens/", form, "application/x-www-form-urlencoded").decode()).group()
+
+
+def api_path(found):
+    return f"/api/experiments/{found.url.split('/')[-2]}/"
+
+
+def latest(owner, kind):
+    return owner.json(f"/api/{kind}/")["results"][0]
+
+
+def as_csv_rows(table):
+    return [{name: "" if value is None else str(value) for name, value in row.items()} for row in table]
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_a_server_gives_the_local_results(name, there, owner, ring, tmp_path):
+    given, steps = arguments(name, tmp_path), []
+    local = distviz.experiment(**given, jobs=1)
+    served = distviz.experiment(**given, **there, progress=lambda done, total: steps.append((done, total)))
+    assert (served.summary, served.cells, served.replications) == (local.summary, local.cells, local.replications)
+    assert served.html() == local.html()
+    assert steps[-1] == (local.summary["done"],) * 2 and owner.get(served.url.removeprefix(there["server"]))
+    exported = owner.json(f"{api_path(served)}results.json")
+    for cell in exported["cells"]:
+        del cell["stamp"]
+    assert set(exported) - set(local.summary) == JOB_FIELDS
+    about_the_log = {"recording", "warnings"} if local.summary["recording"] else set()  # the server has the requests, not the file
+    assert {key for key, value in local.summary.items() if exported[key] != value} <= about_the_log
+    for file, table in (("results.csv", local.cells), ("replications.csv", local.replications)):
+        reader = csv.DictReader(io.StringIO(owner.get(api_path(served) + file).decode()))
+        assert reader.fieldnames == table.columns and list(reader) == as_csv_rows(table)
+
+
+def test_a_log_is_uploaded_once_and_stays_private(there, owner, tmp_path, monkeypatch):
+    log, posted, request = queued_log(tmp_path, seed=2), [], remote.Client.request
+    monkeypatch.setattr(remote.Client, "request", lambda client, method, path, *more, **named: (
+        posted.append(path), request(client, method, path, *more, **named))[1])
+    for _ in range(2):
+        distviz.experiment(log, STRATEGIES, seeds=2, **there)
+    assert log.recording.fitted.work_error and posted.count("/api/runs/import/") == 1 and owner.json("/api/runs/")["results"] == []
+    assert owner.json(f"/api/recordings/{log.recording.key}/")["visibility"] == "private"
+
+
+def test_a_log_that_the_server_has_with_another_fit_is_refused(there, tmp_path):
+    scenario = distviz.load_scenario(queued_log(tmp_path, seed=3))
+    distviz.experiment(scenario, STRATEGIES, seeds=2, **there)
+    (key, recording), = scenario.recordings.items()
+    refitted = replace(recording, fitted=recording.fitted.model_copy(update={"work_error": 0.5}))
+    with pytest.raises(distviz.DistvizError, match="another estimate of its servers"):
+        distviz.experiment(replace(scenario, inputs=replace(scenario.inputs, recordings={key: refitted})), STRATEGIES, seeds=2, **there)
+
+
+@pytest.mark.parametrize(("given", "violated"), [
+    (dict(scenario="paxos-duel", options={"faulty": "accepts_below_promise"}, seeds=60, first_seed=5), True),
+    (dict(scenario="paxos-duel", seeds=10, model="linearizable"), False),
+    (dict(scenario="token_ring", options={"faulty": "makes_a_new_token", "duration_s": 2}, seeds=10), True)])
+def test_a_server_gives_the_local_hunt(given, violated, there, ring):
+    local, served = distviz.hunt(**given, jobs=1), distviz.hunt(**given, **there)
+    assert (served.summary, repr(served)) == (local.summary, repr(local)) and served.ok is not violated
+
+
+def test_an_open_server_needs_no_token(server):
+    assert distviz.experiment(**CASES["metrics"], server=f"{server.url}/").cells == distviz.experiment(**CASES["metrics"], jobs=1).cells
+
+
+def test_a_wrong_or_read_only_token_is_reported_but_not_shown(server, owner):
+    for token, message in (("distviz_" + "0" * 64, "rejected the token: Invalid token"), (new_token(owner, "read"), "is read-only")):
+        with pytest.raises(distviz.DistvizError, match=message) as raised:
+            distviz.experiment(**CASES["metrics"], server=server.url, token=token)
+        assert raised.value.field == "token" and token not in repr(raised.value)
+
+
+def test_a_limit_of_the_server_is_reported(server):
+    with pytest.raises(distviz.DistvizError, match=r"needs 30,030 replications, but your limit is 20,000\. Use fewer"):
+        distviz.experiment("calm", {"arrivals.rate_per_s": range(1, 31)}, seeds=1000, server=server.url)
+
+
+@pytest.mark.parametrize(("call", "kind"), [(lambda **more: distviz.experiment(**LONG, **more), "experiments"),
+                                            (lambda **more: distviz.hunt("paxos-duel", seeds=50_000, **more), "hunts")])
+def test_ctrl_c_cancels_the_job(call, kind, there, owner):
+    def interrupt(done, _total):
+        if done:
+            raise KeyboardInterrupt
+
+    with pytest.raises(KeyboardInterrupt):
+        call(**there, progress=interrupt)
+    assert latest(owner, kind)["state"] == "cancelled"
+
+
+def test_ctrl_c_during_the_creation_cancels_the_experiment(there, owner, monkeypatch):
+    request, before = remote.Client.request, owner.json("/api/experiments/")["count"]
+
+    def interrupted(client, method, *more):
+        response = request(client, method, *more)
+        if method == "POST":
+            monkeypatch.undo()
+            raise KeyboardInterrupt
+        return response
+
+    monkeypatch.setattr(remote.Client, "request", interrupted)
+    with pytest.raises(KeyboardInterrupt):
+        distviz.experiment(**LONG, **there)
+    assert (owner.json("/api/experiments/")["count"], latest(owner, "experiments")["state"]) == (before + 1, "cancelled")
+
+
+def test_a_job_that_is_cancelled_on_the_server_is_reported(there, owner):
+    def cancel(_done, _total):
+        owner.post(f"/api/experiments/{latest(owner, 'experiments')['id']}/cancel/", {})
+
+    with pytest.raises(distviz.DistvizError, match="was cancelled on the server"):
+        distviz.experiment(**LONG, **there, progress=cancel)
+
+
+def test_a_failed_job_is_reported_with_its_reason(there, ring):
+    with pytest.raises(distviz.DistvizError, match=r"did not finish: token_ring\.py, line \d+: ZeroDivisionError"):
+        distviz.experiment("token_ring", {"work_ms": [20, 0]}, seeds=2, duration_s=0.1, **there)
+
+
+def test_custom_code_that_the_server_lacks_or_has_in_another_version_is_refused(there, owner, ring):
+    ring.save("other_ring.py", RING)
+    with pytest.raises(distviz.DistvizError, match="does not have the system other_ring"):
+        distviz.hunt("other_ring", **there)
+    ring.save("token_ring.py", RING.replace("1000 * MS", "900 * MS"))
+    with pytest.raises(distviz.DistvizError, match="another version of the custom code for token_ring"):
+        distviz.hunt("token_ring", seeds=10_000, **there)
+    assert latest(owner, "hunts")["state"] == "cancelled"
+
+
+def test_another_engine_version_is_refused(there, owner, monkeypatch):
+    monkeypatch.setattr(remote, "ENGINE_VERSION", "99")
+    with pytest.raises(distviz.DistvizError, match=r"has engine version \d+ and this installation has 99"):
+        distviz.experiment(**LONG, **there)
+    assert latest(owner, "experiments")["state"] == "cancelled"
+
+
+def test_the_generated_script_reads_a_private_experiment_with_a_token(there, owner, tmp_path, monkeypatch):
+    found = distviz.experiment(**CASES["metrics"], **there)
+    (script := tmp_path / "notebook.py").write_bytes(owner.get(f"{api_path(found)}notebook.py"))
+    monkeypatch.delenv("DISTVIZ_TOKEN", raising=False)
+    with pytest.raises(OSError, match="404"):
+        runpy.run_path(str(script))
+    with pytest.raises(OSError, match="404"):
+        Visitor(owner.stack).get(f"{api_path(found)}records.json")
+    monkeypatch.setenv("DISTVIZ_TOKEN", new_token(owner, "read"))
+    assert runpy.run_path(str(script))["experiment"]["answer"]["sentence"] == found.verdict
