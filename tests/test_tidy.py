@@ -11,13 +11,13 @@ from pathlib import Path
 
 import pytest
 
+from simulator.scenarios.conformance.syntax import walk
 from tests.tools.lock import declared
-from tests.tools.syntax import walk
 
 ROOT = Path(__file__).resolve().parent.parent
 FUNCTION_AT_MOST = 60
 FILE_AT_MOST = 400
-EXEMPT = 648
+EXEMPT = 647
 """Files that `make lint` leaves as they are. One that goes lowers the number; it never rises: what is new is checked."""
 
 SKIPPED_PARTS = {".git", ".venv", "var", "node_modules", "__pycache__", "vendor", "migrations", "staticfiles",

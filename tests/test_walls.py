@@ -9,9 +9,9 @@ from pathlib import Path
 
 import pytest
 
+from simulator.scenarios.conformance.purity import impurities
 from tests.tools.circles import circle
 from tests.tools.modules_js import breaches
-from tests.tools.purity import impurities
 
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"

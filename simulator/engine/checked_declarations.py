@@ -4,7 +4,7 @@ import dis
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
-from inspect import signature
+from inspect import signature, unwrap
 from itertools import count, pairwise
 from types import CodeType, FunctionType
 
@@ -92,7 +92,7 @@ def _attribute_names(values: Iterable[object]) -> Iterator[str]:
             members = [member for base in value.__mro__ for member in vars(base).values()]
             yield from _attribute_names(member for member in members if isinstance(member, FunctionType))
         elif isinstance(value, FunctionType):
-            yield from _attribute_names([value.__code__])
+            yield from _attribute_names([getattr(unwrap(value), "__code__", None)])
         elif isinstance(value, CodeType):
             yield from value.co_names
             yield from _attribute_names(value.co_consts)

@@ -1,16 +1,15 @@
 """What the tests that hold for every registered system share."""
 
-import inspect
 import json
-import sys
+from functools import cache
 
 import simulator.systems  # noqa: F401 (registers them)
-from simulator.engine.actor import Node
 from simulator.engine.clock import S
 from simulator.engine.faults import FAULTS
 from simulator.engine.simulation import plan
 from simulator.engine.system import System, registered
 from simulator.scenarios import library
+from simulator.scenarios.conformance.subject import Subject
 
 SYSTEMS = registered()
 ACTORS = {key: facts for key, facts in SYSTEMS.items() if facts.kernel == "actors" and not facts.compiled}
@@ -51,20 +50,12 @@ def own_actions(facts: System) -> list:
     return [spec for spec in facts.actions if spec not in FAULTS and spec.kind != "crash_at"]
 
 
-def source(facts: System) -> str:
-    """The text of all modules of the system."""
-    package = f"simulator.systems.{facts.key}"
-    names = [name for name in sorted(sys.modules) if name == package or name.startswith(package + ".")]
-    return "\n".join(inspect.getsource(sys.modules[name]) for name in names)
+@cache
+def subject(key: str) -> Subject:
+    """The system with its built-in scenarios, as the conformance checks take it."""
+    return Subject(SYSTEMS[key], {name: document for name, document in library.builtin().items() if document.system == key})
 
 
-def roles(facts: System) -> list[type[Node]]:
-    """Every Node class of the system's own, by name."""
-    package = f"simulator.systems.{facts.key}"
-    found, waiting = {}, [Node]
-    while waiting:
-        for role in waiting.pop().__subclasses__():
-            waiting.append(role)
-            if role.__module__ == package or role.__module__.startswith(package + "."):
-                found[f"{role.__module__}.{role.__qualname__}"] = role
-    return [found[name] for name in sorted(found)]
+def roles(facts: System) -> list[type]:
+    """Every Node class of the system's own."""
+    return subject(facts.key).roles

@@ -1,21 +1,21 @@
 """What every system keeps by being registered: a new one needs no line here.
 
+The checks are those of `distviz check-system`, in simulator/scenarios/conformance/.
 What only built-in systems need is asked of those in tests/builtin.py, which says how a system becomes one.
 """
 
 import json
-import re
-from typing import get_args
 
 import pytest
-from pydantic import BaseModel, ValidationError
+from pydantic import ValidationError
 
-from simulator.engine.actor import snake
 from simulator.engine.clock import MS, S
 from simulator.engine.plain import plain
+from simulator.scenarios.conformance import check_system, declarations, documentation
+from simulator.scenarios.conformance.checks import CHECKS
+from simulator.scenarios.conformance.strict import strictly
 from tests import builtin
-from tests.systems.systems import ACTORS, ROUGH, SYSTEMS, configs, documents, roles, source, start
-from tests.tools.strict import handlers, strictly
+from tests.systems.systems import ACTORS, ROUGH, SYSTEMS, configs, documents, roles, start, subject
 
 every_system = pytest.mark.parametrize("key", SYSTEMS)
 every_protocol = pytest.mark.parametrize("key", ACTORS)
@@ -30,6 +30,21 @@ def digest(key, seed, stops=(), **config):
         run.advance(stop)
         run.tables()
     return run.trace.digest()
+
+
+def found(key, *checks):
+    """The findings of these conformance checks. Here a warning counts too."""
+    return [str(finding) for check in checks for finding in check(subject(key))]
+
+
+@pytest.mark.proof
+@every_system
+def test_check_system_finds_nothing(key):
+    """With the default scenario and few seeds. Other processes take seconds to start, so only Paxos is run in them."""
+    names = [check.name for check in CHECKS if check.name != "hash-order" or key == "paxos"]
+    report = check_system(key, {}, seeds=None if key not in builtin.systems() else 2, only=names)
+    assert [str(finding) for finding in report.findings] == []
+    assert key not in ACTORS or {check.name for check in report.checks if check.skipped} <= {"planted-bugs", "coverage"}
 
 
 # Determinism
@@ -53,29 +68,17 @@ def test_it_does_not_matter_how_a_run_is_sliced_whatever_breaks(key):
 
 @every_protocol
 def test_every_message_has_a_handler_and_a_sentence(key):
-    handled = {name for role in roles(ACTORS[key]) for name in handlers(role)}
-    for message in ACTORS[key].messages:
-        assert f"on_{snake(message.__name__)}" in handled, f"nobody handles {message.__name__}"
-        assert message.__doc__ and "Create new instance" not in message.__doc__, f"{message.__name__} does not say what it is"
+    assert found(key, declarations.messages_have_handlers, documentation.message_docstrings) == []
 
 
 @every_protocol
 def test_every_handler_has_something_to_handle(key):
-    facts = ACTORS[key]
-    known = {f"on_{snake(message.__name__)}" for message in facts.messages} | {f"on_{name}_timeout" for name in facts.timers}
-    # What a write is to be followed by is named in `then=`, by a whole text or by the end of one.
-    thens = re.findall(r"""then=f?["'](?:\{[^}]*\})?(\w+)["']""", source(facts))
-    for role in roles(facts):
-        for name in handlers(role):
-            asked = name in known or name in ("begin", "on_start", "on_restart") or name.startswith("do_")
-            assert asked or any(name.endswith(then) for then in thens), f"{role.__name__}.{name} is never called"
+    assert found(key, declarations.handlers_are_called) == []
 
 
 @every_protocol
 def test_every_timer_has_a_handler(key):
-    handled = {name for role in roles(ACTORS[key]) for name in handlers(role)}
-    for timer in ACTORS[key].timers:
-        assert f"on_{timer}_timeout" in handled, f"nobody handles the timer {timer}"
+    assert found(key, declarations.timers_have_handlers) == []
 
 
 def rough_for(key, config):
@@ -104,103 +107,48 @@ def test_nothing_is_changed_in_place_and_all_of_it_is_json(key):
 
 @every_protocol
 def test_durable_fields_are_fields(key):
-    for config in configs(key):
-        run = start(ACTORS[key], **config)
-        for node in run.cluster.ordered:
-            missing = [name for name in node.durable if name not in node.__dict__]
-            assert not missing, f"begin() of {node.id} gives {missing} no first value"
+    assert found(key, declarations.durable_fields_exist) == []
 
 
 # What is said about it
 
 
-def models(annotation, seen):
-    """Every pydantic model in a type, with those inside."""
-    if isinstance(annotation, type) and issubclass(annotation, BaseModel):
-        if annotation not in seen:
-            seen.append(annotation)
-            for field in annotation.model_fields.values():
-                models(field.annotation, seen)
-    for part in get_args(annotation):
-        models(part, seen)
-    return seen
-
-
 @every_system
 def test_every_option_has_title_unit_bounds_default_and_source(key):
-    for model in models(SYSTEMS[key].config, []):
-        for name, field in model.model_fields.items():
-            where = f"{model.__name__}.{name}"
-            if get_args(field.annotation) and name in ("law", "name", "kind", "do"):
-                continue  # which kind of a union it is; the kinds have titles
-            assert field.title, f"{where} has no title"
-            extra = field.json_schema_extra or {}
-            if extra.get("input") == "recording":
-                continue  # which file it is can only be said by who imported it
-            assert not field.is_required(), f"{where} has no default"
-            if not models(field.annotation, []):
-                assert "unit" in extra and extra.get("source"), f"{where} has no unit or no source"
-            if _is_number(field.annotation):
-                limits = {type(limit).__name__ for limit in field.metadata}
-                assert limits & {"Ge", "Gt"} and limits & {"Le", "Lt"}, f"{where} has no bounds"
-
-
-def _is_number(annotation) -> bool:
-    parts = get_args(annotation) or (annotation,)
-    return any(part in (int, float) for part in parts)
+    assert list(documentation.option_descriptions(SYSTEMS[key].config, subject(key).source)) == []
 
 
 @every_system
 def test_options_that_do_not_exist_are_refused(key):
-    for model in models(SYSTEMS[key].config, []):
-        assert model.model_config.get("extra") == "forbid", model.__name__
     with pytest.raises(ValidationError):
         SYSTEMS[key].config.model_validate({"nonsense": 1})
 
 
 @every_system
 def test_a_system_says_what_it_is_and_what_it_leaves_out(key):
-    facts = SYSTEMS[key]
-    assert facts.title and facts.summary.endswith("."), f"give {key} a title, and a summary that is a sentence"
-    for node in (start(facts).cluster.ordered if key in ACTORS else ()):
-        assert node.role in facts.roles, f"the role {node.role} has no title"
+    assert found(key, documentation.title_and_summary) == []
 
 
 @every_builtin
 def test_a_built_in_system_names_its_sources_and_its_limits(key):
-    for name, about in (("sources", "the papers it follows"), ("modelled", "what it models"), ("left_out", "what it leaves out")):
-        assert getattr(SYSTEMS[key], name), f"say in the registration of {key}, as {name}=, {about}"
+    assert found(key, documentation.model_description) == []
 
 
 @every_builtin_protocol
 def test_a_built_in_protocol_says_what_must_always_and_what_must_sometimes_be_so(key):
-    for decorator, always in (("always", True), ("sometimes", False)):
-        found = [one.key for one in ACTORS[key].properties if one.always == always]
-        assert found, f"{key} has no property made with @{decorator}: write one and name it in properties="
+    assert found(key, documentation.both_kinds_of_property) == []
 
 
 @every_protocol
 def test_every_property_has_a_sentence_and_watches_something_that_exists(key):
-    facts = ACTORS[key]
-    assert len({one.key for one in facts.properties}) == len(facts.properties), f"two properties of {key} have the same name"
-    fields = {"operations", "health"}
-    for config in configs(key):
-        run = start(facts, **config)
-        fields |= {name for node in run.cluster.ordered for name in node.__dict__}
-    for one in facts.properties:
-        assert one.sentence.endswith("."), one.key
-        assert one.watch and fields.issuperset(one.watch), f"{one.key} watches {set(one.watch) - fields}, which no node has"
+    properties = ACTORS[key].properties
+    assert len({one.key for one in properties}) == len(properties), f"two properties of {key} have the same name"
+    assert found(key, documentation.property_sentences, declarations.watched_fields_exist) == []
 
 
 @every_protocol
 def test_every_bad_twin_can_be_chosen_and_says_what_is_missing(key):
-    twins, option = ACTORS[key].twins, ACTORS[key].config.model_fields.get("faulty")
-    if option is None:
-        assert not twins, f"the Config of {key} needs an option `faulty` by which {list(twins)} are chosen"
-        return
-    assert set(get_args(option.annotation)) == {"none", *twins}, f"`faulty` in the Config of {key} and twins= name different bugs"
-    assert all(sentence.endswith(".") for sentence in twins.values()), f"twins= of {key} says in a sentence each what is missing"
-    assert option.default == "none"
+    assert found(key, declarations.planted_bugs_match, documentation.bug_sentences) == []
 
 
 @every_builtin_protocol
@@ -211,13 +159,7 @@ def test_a_built_in_protocol_has_three_bugs_to_find(key):
 
 @every_protocol
 def test_every_point_can_be_reached_by_name_and_every_action_has_a_title(key):
-    facts = ACTORS[key]
-    text = source(facts)
-    for point, title in facts.points.items():
-        assert title and f'("{point}"' in text, f"nothing reaches {point}"
-    for spec in facts.actions:
-        assert spec.title and spec.done, spec.kind
-        assert not spec.states or spec.otherwise, f"{spec.kind} is greyed without a reason"
+    assert found(key, declarations.points_are_reached, documentation.action_titles) == []
 
 
 @every_protocol
@@ -239,5 +181,4 @@ def test_a_built_in_system_has_six_scenarios(key):
 
 @every_protocol
 def test_the_hue_is_a_field_of_some_message(key):
-    fields = {name for message in ACTORS[key].messages for name in message._fields}
-    assert not ACTORS[key].hue or fields & set(ACTORS[key].hue), f"no message of {key} has a field that hue= names"
+    assert found(key, documentation.hue_fields) == []

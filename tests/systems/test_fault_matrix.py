@@ -5,74 +5,22 @@ import json
 import pytest
 
 from simulator.engine.action import Action, ActionRefused
-from simulator.engine.clock import MS, S
 from simulator.engine.nemesis import PALETTE
-from simulator.engine.rows import MESSAGE, ROW
-from simulator.engine.simulation import plan
 from simulator.scenarios.action_validation import check_action
+from simulator.scenarios.conformance.fault_matrix import CUT, UNTIL_NS, WHEN_NS, inject, prepare, run_on, targets
+from simulator.scenarios.conformance.runner import Run
 from simulator.scenarios.mistake import Mistake
-from tests.systems.systems import ACTORS, own_actions, start
+from tests.systems.systems import ACTORS, own_actions, start, subject
 
-WHEN_NS = 100 * MS
-CUT = plan(5 * S)
-UNTIL_NS = 500 * MS
-"""Runs end early: their Plan takes its samples for more."""
-EVENTS = 300
 CELLS = [(key, spec.kind) for key, facts in ACTORS.items() for spec in facts.actions]
-FIRST = {"restart": "crash", "restart_wiped": "crash", "resume": "pause", "mend": "cut", "heal": "isolate"}
-"""What has to be done before an Action makes sense."""
 
 
-def targets(run, spec):
-    """Something of each kind that an Action with this role can be done to."""
-    nodes, role = list(run.cluster.nodes), spec.role
-    if role == "":
-        return [""]
-    if role == "link":
-        return [f"{nodes[0]}->{nodes[-1]}"]
-    if role == "message":
-        return [_in_flight(run)]
-    first = {node.role: node.id for node in reversed(run.cluster.ordered) if spec.suits(node.role)}
-    return list(first.values())
-
-
-def _in_flight(run) -> str:
-    """The number of a message in flight; time goes on until there is one."""
-    for _ in range(4000):
-        for place, row in enumerate(ROW.iter_unpack(bytes(run.cluster.rows))):
-            if row[7] == MESSAGE and row[6] == 0:
-                return str(run.cluster.base + place)
-        run.advance(run.now_ns + MS // 10)
-    raise AssertionError("nothing is ever in flight")
-
-
-def params(run, spec):
-    """Its defaults, and two halves of the nodes for a partition."""
-    nodes = list(run.cluster.nodes)
-    half = len(nodes) // 2
-    return {"groups": ",".join(nodes[:half]) + "|" + ",".join(nodes[half:])} if spec.kind == "partition" else {}
-
-
-def ready(key, kind, target_of=0):
-    """(run, spec, target) at a moment at which the Action makes sense."""
-    facts = ACTORS[key]
-    spec = next(spec for spec in facts.actions if spec.kind == kind)
-    run = start(facts, 1, CUT)
-    if spec.role != "message":
-        run.advance(WHEN_NS)
-    target = targets(run, spec)[target_of]
-    if kind in FIRST and kind not in facts.refuses:
-        before = FIRST[kind]
-        run.apply(Action(run.now_ns, before, target if before != "isolate" else list(run.cluster.nodes)[0]))
-    return run, spec, target
-
-
-def run_on(run):
-    """Until UNTIL_NS; a busy system only until it has handled EVENTS more, but for longer than any default delay of a fault."""
-    enough = run.events + EVENTS
-    run.advance(run.now_ns + 150 * MS)
-    while run.now_ns < UNTIL_NS and run.events < enough:
-        run.advance(min(UNTIL_NS, run.now_ns + 50 * MS))
+def ready(key, spec, place):
+    """(run, its targets) at a moment at which the Action makes sense for the target at `place`."""
+    run = Run(subject(key).cases[0].document, 1, keep=True, cut=CUT)
+    found = targets(run, spec)
+    prepare(run, spec, found[place])
+    return run, found
 
 
 @pytest.mark.quick_rows(
@@ -83,21 +31,23 @@ def test_an_action_runs_or_is_refused_with_a_reason_that_is_shown(key, kind):
     facts = ACTORS[key]
     if kind in facts.refuses:
         return refused_everywhere(key, kind)
-    run, spec, target = ready(key, kind)
-    for place in range(len(targets(run, spec))):
+    spec = next(spec for spec in facts.actions if spec.kind == kind)
+    driven, found = ready(key, spec, 0)
+    for place, target in enumerate(found):
         if place:
-            run, spec, target = ready(key, kind, place)
+            driven, _found = ready(key, spec, place)
+        run = driven.protocol
         at_ns = run.now_ns
         if spec.role in ("", "node", *facts.roles):
             shown = [reason for kind, where, reason in run.actions() if (kind, where) == (spec.kind, target)]
             assert len(shown) == 1, "the menu has it once"
         try:
-            run.apply(Action(at_ns, kind, target, params(run, spec)))
+            inject(driven, spec, target)
         except ActionRefused as refused:
             assert str(refused) and "{" not in str(refused)
             assert spec in own_actions(facts), f"{kind} of {target} was refused: {refused}"
             continue  # test_own_actions.py has a setup in which it is accepted
-        run_on(run)
+        run_on(driven)
         row = next(row for row in run.tables()["actions"] if row["kind"] == kind and row["at_ns"] == at_ns)
         assert row["said"] and "{" not in row["said"]
         summary = run.summary()

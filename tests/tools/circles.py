@@ -4,7 +4,7 @@ import ast
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
-from tests.tools.syntax import walk
+from simulator.scenarios.conformance.syntax import walk
 
 
 def circle(package: Path) -> list[str]:

@@ -27,4 +27,5 @@ class Command(BaseCommand):
             self.stdout.write(f"wrote {file.relative_to(Path.cwd()) if file.is_relative_to(Path.cwd()) else file}")
         program, more, start = command_hints(systems)
         self.stdout.write(f"run it:   {program} simulate one-slow-server --set strategy.name={key}{more}")
+        self.stdout.write(f"check it: {program} check-system {name}{more}")
         self.stdout.write(f"watch it: {start or 'make run (after a restart it is listed in the menus under Other)'}")

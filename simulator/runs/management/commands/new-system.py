@@ -28,4 +28,5 @@ class Command(BaseCommand):
         program, more, start = command_hints(systems)
         self.stdout.write(f"run it:       {program} simulate {scenario}{more}")
         self.stdout.write(f"find its bug: {program} hunt {scenario} --seeds 100 --set faulty=number_is_not_persisted{more}")
+        self.stdout.write(f"check it:     {program} check-system {name}{more}")
         self.stdout.write(f"watch it:     {start or 'make run (after a restart it is listed in the gallery)'}")

@@ -7,7 +7,7 @@ made or annotated, in the same file; that is as far as reading without running g
 
 import ast
 
-from tests.tools.syntax import walk
+from simulator.scenarios.conformance.syntax import walk
 
 FORBIDDEN_CALLS = {"hash", "id", "print", "open", "input", "eval", "exec", "__import__", "breakpoint"}
 ORDERED_BY_ITERATION = {
