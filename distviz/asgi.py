@@ -3,6 +3,7 @@
 import gc
 import os
 import sys
+from importlib import import_module
 
 gc.disable()  # nothing that is loaded here goes again: to look for it would take a seventh of the start
 
@@ -14,7 +15,6 @@ pages = get_asgi_application()  # before anything that needs models
 
 from django.conf import settings  # noqa: E402
 
-import simulator.systems  # noqa: E402, F401
 from simulator.engine import compiled, system  # noqa: E402
 from simulator.web.bodies import BodyLimit  # noqa: E402
 from simulator.web.clients import Clients  # noqa: E402
@@ -28,6 +28,7 @@ if "daphne.cli" in sys.modules:  # it is Daphne that loads this
 
     backpressure.install()
 
+import_module("simulator.systems")
 system.registered()  # import all systems now, so that no request does it in its thread
 compiled.elsewhere[0] = True  # no page waits for a compiler
 

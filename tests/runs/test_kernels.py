@@ -11,6 +11,7 @@ from simulator.scenarios.document import bare, parse
 from simulator.scenarios.experiments.replication import record
 from simulator.scenarios.library import builtin_scenario
 from simulator.systems.architecture import simulation as architecture
+from simulator.systems.load_balancer import deferral
 from simulator.systems.load_balancer import simulation as load_balancer
 from simulator.systems.load_balancer.kernel import compiled_kernel
 
@@ -29,7 +30,7 @@ def cold(monkeypatch, document):
     monkeypatch.setattr(compiled, "elsewhere", [False])
     for module in (compiled_kernel, architecture):
         monkeypatch.setattr(module, "has_event_loop", lambda _state: False)
-    monkeypatch.setattr(load_balancer, "LEAN_INTERPRETED_AT_MOST", limit)
+    monkeypatch.setattr(deferral, "MAX_LEAN_REQUESTS", limit)
     monkeypatch.setattr(load_balancer, "WORTH_A_LOOK", 0)
     monkeypatch.setattr(architecture, "MAX_INTERPRETED_EVENTS", limit)
 

@@ -14,12 +14,12 @@ from simulator.engine.trace import Trace
 from simulator.judges.objective import Objective
 from simulator.parts.balancing.strategies import Strategy, named
 from simulator.parts.load import laws
-from simulator.systems.load_balancer import export, graceful_stop, queues, span, standby
+from simulator.systems.load_balancer import deferral, export, graceful_stop, queues, span, standby
 from simulator.systems.load_balancer.actions import ACTIONS, BY_KIND, CLOSED_RATE, STATES, effects
 from simulator.systems.load_balancer.actions.autoscaler import EVERY_NS, Autoscaler
 from simulator.systems.load_balancer.expected import NOTHING_RECORDED, expected_requests, recorded_keys
 from simulator.systems.load_balancer.judgement import take_account
-from simulator.systems.load_balancer.kernel import balancer_arrays, compiled_kernel, initial_state as states, interpretation, lean
+from simulator.systems.load_balancer.kernel import balancer_arrays, compiled_kernel, initial_state as states, interpretation
 from simulator.systems.load_balancer.kernel.event_loop import EVENTS_AT_ONCE
 from simulator.systems.load_balancer.kernel.proxy_state import recorded_sources
 from simulator.systems.load_balancer.kernel.workspace import addresses, load_kernel
@@ -37,8 +37,6 @@ NOBODY = np.zeros(0, np.int64)
 NO_LEVELS = np.zeros((0, 0), np.int64)
 INTERPRETED_AT_MOST = 400_000
 """Requests that plain Python has done before the machine code for them is there, about: who asks for more is told to wait."""
-LEAN_INTERPRETED_AT_MOST = 100_000
-"""The limit for a process that would compile the lean kernel itself, which takes seconds instead of minutes."""
 WORTH_A_LOOK = 20_000
 """With fewer requests to come it takes longer to read machine code than to do without."""
 
@@ -336,7 +334,8 @@ class LoadBalancer:
 
     def choose_kernel(self, find: Callable[[Strategy, State], compiled_kernel.CompiledKernel | None] = compiled_kernel.load_kernel) -> None:
         """What is asked of the kernel has changed, or there may be machine code by now, which `find` knows."""
-        code = None if self._defers_compiling() else find(self.strategy, self.state)
+        deferred = deferral.defers_compiling(self.budget, self.state, 0 if self.interpreted else self._left)  # a run is charged once
+        code = None if deferred else find(self.strategy, self.state)
         self.interpreted = code is None
         if code is None:
             if compiled.POSSIBLE and self._left > INTERPRETED_AT_MOST:
@@ -347,13 +346,6 @@ class LoadBalancer:
         else:
             self.state = interpretation.whole(self.state)
             self._run, self._functions, self._note_condition = code
-
-    def _defers_compiling(self) -> bool:
-        """Whether the rest of this run is interpreted although this process may compile. A run is charged to the budget once."""
-        if self.budget is None or compiled_kernel.has_event_loop(self.state):
-            return False
-        limit = LEAN_INTERPRETED_AT_MOST if lean.is_plain(self.state) else INTERPRETED_AT_MOST
-        return self.interpreted or self.budget.spend(self._left / limit)
 
     @property
     def _left(self) -> float:
