@@ -27,18 +27,17 @@ def write_comparison(page: Page, comparison: Comparison) -> Finding:
     """Write everything about a comparison and return its verdict."""
     runs = list(comparison.runs.values())
     summaries = {label: Fields(run.summary) for label, run in comparison.runs.items()}
-    passed = [run.ok for run in runs]
-    verdict = Finding(Tone.GOOD if all(passed) else Tone.WARNING if any(passed) else Tone.BAD, comparison.verdict)
+    lanes = {label: _lane(findings(run.scenario.document, summaries[label])) for label, run in comparison.runs.items()}
+    tones = {lane.tone for lane in lanes.values()}
+    verdict = Finding(tones.pop() if len(tones) == 1 else Tone.WARNING, comparison.verdict)
     page.verdict(verdict.tone, verdict.sentence)
     write_context(page, runs[0].scenario.document, f"seed {runs[0].seed}", like=[run.scenario.document for run in runs])
     page.section("Warnings")
     for warning in comparison.warnings:
         page.item(Tone.WARNING, warning)
     page.section("Lanes")
-    for label, run in comparison.runs.items():
-        found = findings(run.scenario.document, summaries[label])
-        worst = [one for one in found if one.tone is found[0].tone][:2] if not run.violations else found[:1]
-        page.item(found[0].tone, f"{label}: {' '.join(one.sentence for one in worst)}")
+    for label, lane in lanes.items():
+        page.item(lane.tone, f"{label}: {lane.sentence}")
     _metrics(page, comparison, list(summaries.values()))
     _predictions(page, summaries)
     for label, summary in summaries.items():
@@ -47,12 +46,19 @@ def write_comparison(page: Page, comparison: Comparison) -> Finding:
     return verdict
 
 
+def _lane(found: Sequence[Finding]) -> Finding:
+    """A lane's verdict and its worst further finding."""
+    more = [one for one in found[1:] if one.tone in (Tone.BAD, Tone.WARNING) and not one.detail][:1]
+    tone = Tone.WARNING if more and found[0].tone is not Tone.BAD else found[0].tone
+    return Finding(tone, " ".join(one.sentence for one in (found[0], *more)))
+
+
 def _metrics(page: Page, comparison: Comparison, summaries: Sequence[Fields]) -> None:
     is_sound = [not (summary.items("breaches") or summary.get("served") is False) for summary in summaries]
     rows = [[row.title, *_cells(row, summaries, is_sound, page.screen.is_terminal)] for row in _rows(comparison, summaries)]
     page.section("Metrics")
     page.table(("Metric", *comparison.runs), rows)
-    if any(isinstance(cell, Styled) for row in rows for cell in row):
+    if any(isinstance(cell, Styled) and cell.text.startswith("* ") for row in rows for cell in row):
         page.prose(Styled("* The best value in this run. One seed cannot show whether a difference is significant.", "dim"))
 
 
@@ -78,10 +84,11 @@ def _cells(row: Row, summaries: Sequence[Fields], is_sound: Sequence[bool], mark
              for value, summary in zip(row.values, summaries, strict=True)]
     rivals = [(row.better * value, text) for value, text, sound in zip(row.values, shown, is_sound, strict=True)
               if value is not None and sound]
-    if not (marked and row.better and row.unit != "yes" and len({text for _value, text in rivals}) > 1):
-        return list(shown)
-    best = max(rivals)[1]
-    return [Styled(f"* {text}", "bold green") if text == best and sound else text for text, sound in zip(shown, is_sound, strict=True)]
+    is_ranked = marked and row.better and row.unit != "yes" and len({text for _value, text in rivals}) > 1
+    best = max(rivals)[1] if is_ranked else None
+    bad = ("unstable", "no" if row.better > 0 else None)
+    return [Styled(f"* {text}", "bold green") if text == best and sound else Styled(text, "red" if text in bad else "")
+            for text, sound in zip(shown, is_sound, strict=True)]
 
 
 def _predictions(page: Page, summaries: Mapping[str, Fields]) -> None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.core.management.base import OutputWrapper
 
 UNLIMITED = 1_000_000
-_LEAST_WIDTH = 30
+_LEAST_WIDTH = 40
 _ASCII = {"≤": "<=", "≥": ">=", "“": '"', "”": '"', "‘": "'", "’": "'", "–": "-", "—": "-", "−": "-", "×": "x", "µ": "u", "·": "-",
           "→": "->", "…": "...", "±": "+/-", "ε": "epsilon", "δ": "delta"}
 

@@ -40,6 +40,10 @@ def test_ways_to_name_lanes(words, alone):
         as_json("simulate", *base, *more)["digest"] for more in alone]
 
 
+def test_a_lane_without_progress_is_not_called_good():
+    assert "! Fixed retry interval: No invariant violated (5 checked). No operation succeeded" in flat(shown("compare", "paxos-duel"))
+
+
 def test_the_suggested_lanes_survive_set():
     assert [lane["label"] for lane in as_json("compare", "one-slow-server", *SHORT)["lanes"]][:2] == ["Round robin", "Power of two choices"]
 
