@@ -3,7 +3,7 @@
 import json
 import pickle
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field, replace
 from itertools import groupby
 from pathlib import Path
@@ -14,9 +14,11 @@ from uuid import UUID, uuid4
 
 from pydantic import JsonValue
 
+from simulator.engine.deferred_compilation import deferring
 from simulator.python_api.pool import Pool, Progress
 from simulator.runs.experiments.data import Record
 from simulator.runs.experiments.slots import SlotResults, apply_pilots, planned_warm_up_ns, probes
+from simulator.runs.kernels import compile_on_demand
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.experiments import sizing
 from simulator.scenarios.experiments.plan import cell_document, cells, needs_pilot
@@ -74,7 +76,7 @@ Stage = list[tuple[LocalCell, Sequence[int]]]
 def run_experiment(experiment: LocalExperiment, recordings: Mapping[str, Recording], jobs: int | None, progress: Progress | None) -> None:
     """Compute all cells of a new experiment."""
     setup = _Setup(parse(experiment.document), experiment.plan, recordings)
-    with Pool(jobs) as pool, _shared(setup, pool.jobs) as path:
+    with Pool(jobs) as pool, _shared(setup, pool.jobs) as path, compile_on_demand():
         runner = _Runner(experiment, setup, path, pool, progress)
         for stage in (_sizing_stages if experiment.plan["sizing"] else _grid_stages)(experiment):
             runner.run(stage)
@@ -118,6 +120,8 @@ class _Setup:
 
 
 _setups: dict[Path, _Setup] = {}
+_worker_lifetime = ExitStack()
+"""Never closed: a worker process ends with its experiment."""
 
 
 @contextmanager
@@ -142,6 +146,7 @@ def _run_slots(path: Path, cell: LocalCell, seed_indices: Sequence[int]) -> tupl
             document, plan, recordings = pickle.load(file)
         # A copy makes the arrays read-only again, which is the type that the kernels are compiled for.
         _setups[path] = _Setup(parse(document), plan, {key: replace(recording) for key, recording in recordings.items()})
+        _worker_lifetime.enter_context(deferring(lambda: None))  # all its tasks share one budget for running without a compiled kernel
     setup, results, began = _setups[path], SlotResults(), thread_time()
     for seed_index in seed_indices:
         results.run(setup.plan, cell, setup.document_of(cell), seed_index, setup.recordings)
