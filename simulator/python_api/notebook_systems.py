@@ -60,7 +60,7 @@ def export_systems(only: str | None = None) -> bytes:
         try:
             pickled.append(_pickled(definition))
         except (pickle.PicklingError, TypeError, AttributeError, ValueError, RuntimeError) as error:
-            message = f'The system "{key}" cannot be sent to another process, because its code uses a global that cannot be copied: {error}.'
+            message = f'The system "{key}" cannot be sent to another process, because it uses a global that cannot be copied: {error}.'
             if only:
                 raise DistvizError(message, "system") from None
             warnings.warn(message, RuntimeWarning, stacklevel=2)
@@ -147,7 +147,8 @@ def _references(value: object, package: str) -> list[object]:
     if isinstance(value, type):
         own = {name: member for name, member in vars(value).items() if not name.startswith("__") and name != "_abc_impl"}
         defaults = [field.default for field in getattr(value, "model_fields", {}).values()]
-        return [value.__name__, value.__bases__, own, defaults]
+        bases = [base for base in value.__bases__ if base.__module__.partition(".")[0] == package]  # the engine adds one at the first run
+        return [value.__name__, bases, own, defaults]
     return [getattr(value, name, None) for name in ("check", "fget", "__func__")]  # properties of a system or a class, static methods
 
 

@@ -59,7 +59,7 @@ def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: i
     if digests and [lane.summary["digest"] for lane in played] != list(digests):
         raise DistvizError("The stage cannot show this run, because the system's code has changed or is not deterministic. "
                            "Simulate it again.", "system")
-    return stage_process.render(Request(played, max(0, min(at_ns, first.duration_ns)), loaded and loaded.path, systems))
+    return stage_process.render(Request(played, max(0, min(at_ns, first.duration_ns)), loaded.path if loaded else None, systems))
 
 
 def inline(html: str) -> str:

@@ -1,6 +1,9 @@
 """Builds the HTML file of a stage from unsaved models. Only the process of stage_process.py imports this module."""
 
+import sys
+import sysconfig
 from hashlib import sha256
+from typing import cast
 from uuid import UUID
 
 from django.http import HttpResponseNotFound
@@ -18,6 +21,7 @@ from simulator.runs.owners.owned import Visibility
 from simulator.runs.runs import worker
 from simulator.runs.runs.bundle import bundle_payloads
 from simulator.runs.runs.explanation import explanations_of_unsaved
+from simulator.scenarios.play import Playing
 from simulator.web.runs.beats import stage_beats
 from simulator.web.sharing import display, html_file
 
@@ -38,7 +42,7 @@ def page(request: Request) -> str:
     """The HTML of the file."""
     if request.folder:
         folder.refresh(request.folder)
-    import_systems(request.systems)
+    _import_fresh(request.systems)
     runs = [_run(lane, number) for number, lane in enumerate(request.lanes)]
     comparison = _comparison(runs) if len(runs) > 1 else None
     max_bytes = html_file.MAX_BLOCKS // len(runs)
@@ -49,6 +53,17 @@ def page(request: Request) -> str:
     return html_file.assemble(comparison or runs[0], runs, "", blocks, (explanations, verdicts), request.at_ns)
 
 
+def _import_fresh(systems: bytes) -> None:
+    """Define the caller's systems. The user's own modules that they import are not kept, because the user may edit and reload them."""
+    before = set(sys.modules)
+    import_systems(systems)
+    installed = (*(sysconfig.get_path(name) for name in ("stdlib", "purelib", "platlib")), *sys.modules["simulator"].__path__)
+    for name in sys.modules.keys() - before:
+        file = getattr(sys.modules[name], "__file__", None) or ""
+        if file.endswith(".py") and not file.startswith(installed) and "site-packages" not in file:
+            del sys.modules[name]
+
+
 def _run(lane: Lane, number: int) -> Run:
     """A finished run. Its id and date are fixed, so that executing a notebook again gives the same output."""
     digest = str(lane.summary["digest"])
@@ -57,7 +72,8 @@ def _run(lane: Lane, number: int) -> Run:
         lane=number, lane_title=lane.label, engine_version=folder.engine_of(lane.document), digest=digest,
         duration_ns=lane.plan.duration_ns, window_ns=lane.plan.window_ns, sample_ns=lane.plan.sample_ns,
         segment_count=len(lane.payloads), progress_ns=lane.plan.duration_ns)
-    run.summary = lane.summary | worker.flagged(run, lane) | advice_for(run)
+    flags = worker.flagged(run, cast(Playing, lane))  # it reads only `told` and `quorums`
+    run.summary = lane.summary | flags | advice_for(run)
     _unredacted(run)
     return run
 
@@ -73,7 +89,7 @@ def _comparison(runs: list[Run]) -> Comparison:
 
 def _unredacted(item: Run | Comparison) -> None:
     """Fill the caches that redaction would query: no challenge grades the bug, and the recording is the user's own file."""
-    vars(item).update(secret=None, recordings_of=[Recording(visibility=Visibility.PUBLIC)])
+    item.__dict__.update(secret=None, recordings_of=[Recording(visibility=Visibility.PUBLIC)])
 
 
 def _explanations(run: Run, beats_ns: list[int]) -> list[JsonObject]:

@@ -122,6 +122,9 @@ def strategy(*, config: type, title: str, description: str, source: str,
 
     def register(pick: Callable) -> Callable:
         name = pick.__module__.rpartition(".")[2]
+        if name == "__main__":
+            raise ValueError("A strategy is compiled from its file, so it cannot be defined in a notebook cell or a script: "
+                             "save it in a folder as NAME.py, and call distviz.load_systems(folder).")
         if name in _strategies or config.model_fields["name"].default != name:
             raise AssertionError(f"the strategy in {name}.py must be the only one of the name {name}")
         config.model_config.update(title=title, json_schema_extra={"family": family})

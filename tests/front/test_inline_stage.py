@@ -1,0 +1,44 @@
+"""A stage in a notebook's output plays, waits while it is off screen, and leaves the page around it alone."""
+
+import re
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.python_api.example_notebooks import executed
+
+FRAMES = "count => new Promise((done) => { const next = () => (count-- ? requestAnimationFrame(next) : done()); next(); })"
+START = re.compile(r"^0(\.0+)? s")
+
+
+@pytest.mark.proof
+def test_executed_output_plays_inline(browser):
+    with ThreadPoolExecutor(1) as thread:  # Playwright's event loop occupies this one
+        output = thread.submit(executed, "custom_protocol", "stage").result()["stage"]["text/html"]
+    with browser.new_context(viewport={"width": 1200, "height": 900}, offline=True, reduced_motion="no-preference") as context:
+        page, errors = context.new_page(), []
+        page.on("pageerror", lambda error: errors.append(error.message))
+        page.on("console", lambda message: message.type == "error" and errors.append(message.text))
+        page.set_content(f'<!doctype html><input>{output}<div style="height: 3000px"></div>{output}')
+        page.focus("input")
+        first, second = (page.frame_locator(f"iframe >> nth={number}") for number in (0, 1))
+        expect(first.locator(".transport-now")).not_to_have_text(START)
+        expect(second.locator(".stage")).to_have_count(0)
+        assert page.evaluate("[document.activeElement.tagName, scrollY]") == ["INPUT", 0]
+
+        page.evaluate("scrollTo(0, 1e6)")
+        expect(second.locator(".transport-now")).not_to_have_text(START)
+        hidden_at = first.locator(".transport-now").text_content()
+        page.evaluate(FRAMES, 30)
+        assert first.locator(".transport-now").text_content() == hidden_at
+
+        second.locator(".timeline-flag:not(.of-history)").first.click()
+        expect(second.locator(".why-step.rule")).to_contain_text("storage-0")
+        page.keyboard.press("Escape")
+        second.get_by_role("tab", name="Log", exact=True).click()
+        top = page.evaluate("scrollBy(0, -600), scrollY")
+        second.locator(".log-row").last.evaluate("row => row.scrollIntoView({ block: 'nearest' })")
+        page.evaluate(FRAMES, 5)
+        assert page.evaluate("scrollY") == top
+        assert errors == []

@@ -1,0 +1,144 @@
+"""The stage from Python: equal to the server's file, without side effects, for every source of a run, and within its limits."""
+
+import json
+import os
+import stat
+import subprocess
+import sys
+from html.parser import HTMLParser
+
+import pytest
+
+import distviz
+from simulator.python_api import stage, stage_process
+from simulator.runs import service
+from simulator.runs.access import Who
+from simulator.runs.runs import worker
+from simulator.web.sharing import html_file
+from tests.own_folder import opened
+from tests.python_api.cells import BUGGY, RING, cell  # noqa: F401  (a fixture)
+from tests.web.test_html_file import content_of, segments_of
+
+# ruff: noqa: F811
+pytestmark = pytest.mark.proof
+
+SHORT = {"duration_s": 2, "warm_up_s": 0}
+ALONE = """
+import json, os, distviz
+environment = dict(os.environ)
+page = distviz.simulate("raft-first-election").html()
+from django.apps import apps
+from django.conf import settings
+print(json.dumps([page[:15], apps.ready, settings.configured, environment == dict(os.environ)]))
+"""
+
+
+@pytest.fixture(scope="module", autouse=True)
+def renderer():
+    yield
+    stage_process.stop()
+
+
+def english(page: str) -> dict:
+    return content_of(page)["languages"]["en"]
+
+
+@pytest.mark.django_db
+def test_file_equals_the_servers_export(monkeypatch):
+    monkeypatch.setattr("simulator.runs.runs.worker.announce", lambda *what: None)
+    run = distviz.simulate("raft-stale-read")
+    stored = service.create_run(run.scenario.to_dict(), Who(session_key="a" * 32, open_mode=True))
+    worker.execute(stored.pk, "here")
+    stored.refresh_from_db()
+    ours, theirs = run.html(), html_file.page(stored)
+    assert repr(segments_of(ours)) == repr(segments_of(theirs))
+    for language, expected in content_of(theirs)["languages"].items():
+        found = content_of(ours)["languages"][language]
+        assert found["page_data"]["runs"][0]["summary"] == expected["page_data"]["runs"][0]["summary"]
+        assert found["page_data"]["beats"] == expected["page_data"]["beats"] != []
+        assert all(found[part] == expected[part] for part in ("explanations", "verdicts", "texts"))
+        assert found["explanations"][0] and found["verdicts"][0]
+    assert run.html() == ours
+
+
+def test_user_process_and_folders_are_untouched(tmp_path):
+    theirs = {"DJANGO_SETTINGS_MODULE": "their.settings", "DATABASE_URL": "mysql://nowhere", "DISTVIZ_VAR": str(tmp_path / "data"),
+               "TMPDIR": str(tmp_path), "PYTHONPATH": os.getcwd()}
+    done = subprocess.run([sys.executable, "-c", ALONE], env=os.environ | theirs, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.stderr == ""
+    assert json.loads(done.stdout) == ["<!doctype html>", False, False, True]
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_custom_systems_have_explanations(cell, tmp_path):
+    def explained(source: object) -> list[int]:
+        run = distviz.simulate(source, BUGGY)
+        times = [why["at_ns"] for why in english(run.html())["explanations"][0].values()]
+        assert run.violations[0].at_ns in times
+        return times
+
+    with opened(tmp_path) as folder:
+        folder.save("folder_ring.py", RING)
+        in_folder = explained("folder-ring")
+    assert explained(cell(RING).cast) == in_folder
+    printing = RING.replace("1000 * MS", "1500 * MS").replace("        self.working = True\n", "        self.working = print() is None\n")
+    assert explained(cell(printing).cast) != in_folder
+
+
+def test_replayed_log_is_shown_without_its_lines(tmp_path):
+    (tmp_path / "shop.csv").write_text("timestamp,service_ms\n" + "".join(f"{1_700_000_000 + n / 50},{5 + n % 7}\n" for n in range(300)))
+    run = distviz.simulate(distviz.read_log(tmp_path / "shop.csv"))
+    [shown] = english(run.html())["page_data"]["runs"]
+    assert (shown["digest"], shown["title"], shown["summary"]["recording"]["rows"]) == (run.digest, run.scenario.title, 300)
+    assert "mapping" not in shown["summary"]["recording"]
+
+
+def test_comparison_has_its_labels_and_moment():
+    lanes = [distviz.load_scenario("calm", SHORT | {"strategy.name": name}) for name in ("random", "round_robin")]
+    page = stage.stage_html(lanes, ["a", "b"], at_ns=1_500_000_000)
+    runs = english(page)["page_data"]["runs"]
+    assert [(run["lane_title"], run["digest"]) for run in runs] == [(label, distviz.simulate(lane).digest)
+                                                                    for label, lane in zip("ab", lanes, strict=True)]
+    assert content_of(page)["at_ns"] == 1_500_000_000
+    for wrong, message in (([], "1 to 4"), (lanes * 3, "1 to 4"), ([lanes[0], distviz.load_scenario("calm")], "same system and duration")):
+        with pytest.raises(distviz.DistvizError, match=message):
+            stage.stage_html(wrong)
+
+
+def test_renderer_is_restarted_after_it_has_exited():
+    run = distviz.simulate("calm", SHORT)
+    page = run.html()
+    stage_process.start().kill()
+    assert run.html() == page
+
+
+def test_frame_holds_exactly_the_page():
+    page = distviz.simulate("calm", SHORT | {"title": '"></iframe><b>&amp;'}).html()
+    tags = []
+    parser = HTMLParser()
+    parser.handle_starttag = lambda tag, attributes: tags.append((tag, dict(attributes)))
+    parser.feed(stage.inline(page))
+    assert [tag for tag, _attributes in tags] == ["style", "div", "iframe"]
+    assert tags[-1][1]["srcdoc"] == page
+    assert "allow-same-origin" not in tags[-1][1]["sandbox"]
+
+
+@pytest.mark.parametrize(("limit", "value", "message"), [
+    ("MAX_INLINE_EVENTS", {"traffic": 100}, "events, and the limit is 100."),
+    ("MAX_INLINE_BYTES", 100_000, "MB, and the limit is 0.1 MB."),
+    ("MAX_TRACE_BYTES", 1000, "too long for the stage"),
+])
+def test_message_replaces_a_stage_past_a_limit(monkeypatch, limit, value, message):
+    monkeypatch.setattr(stage, limit, value)
+    output = distviz.simulate("calm", SHORT)._repr_html_()
+    assert message in output
+    assert len(output) < 1000
+
+
+def test_opened_file_is_private(monkeypatch, tmp_path):
+    urls = []
+    monkeypatch.setattr("webbrowser.open", urls.append)
+    monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
+    path = stage.open_in_browser("<p>中文</p>", "../a b")
+    assert (urls, path.parent, path.read_text(encoding="utf-8")) == ([path.as_uri()], tmp_path, "<p>中文</p>")
+    assert stat.S_IMODE(path.stat().st_mode) == 0o600
