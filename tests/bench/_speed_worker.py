@@ -1,0 +1,44 @@
+"""The process that protocol_speed.py starts once for each version. It uses only names that the release has too.
+
+It prints {scenario: system} as one line of JSON, then answers each line "MODE SCENARIO" with "EVENTS CPU_SECONDS".
+"""
+
+import gc
+import json
+import sys
+import time
+
+from simulator.runs.codec import pack
+from simulator.scenarios import play
+from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.library import builtin
+
+
+def run(mode: str, document: ScenarioDocument) -> int:
+    """Run the scenario and return its number of events."""
+    if mode == "simulate":
+        return play.simulate(document)["events"]
+    playing = play.prepare(document, keep=mode == "segments")
+    if mode == "segments":
+        for segment in playing.segments():
+            pack(segment)
+    else:
+        playing.rush()
+    return playing.events
+
+
+def serve() -> None:
+    """Answer requests until the input ends."""
+    documents = builtin()
+    print(json.dumps({name: document.system for name, document in documents.items()}), flush=True)
+    for line in sys.stdin:
+        mode, name = line.split()
+        gc.collect()  # no run pays for the garbage of the one before
+        gc.freeze()
+        began = time.process_time()
+        events = run(mode, documents[name])
+        print(events, time.process_time() - began, flush=True)
+
+
+if __name__ == "__main__":
+    serve()
