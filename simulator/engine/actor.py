@@ -18,7 +18,7 @@ from math import floor
 from types import GenericAlias
 
 from simulator.engine import chance
-from simulator.engine.rows import pack_head
+from simulator.engine.rows import pack_with_tail
 from simulator.engine.timers import cancel_timer, clock_of, set_timer
 
 
@@ -60,20 +60,23 @@ class Node:
     def send(self, dst: str, m) -> None:
         """Send message `m` to node `dst`. It leaves once all that was persisted before is on the disk."""
         cluster = self.cluster
-        link = self.links.get(dst) or cluster.link(self, dst)
+        try:  # costs nothing where it goes well, which is nearly always
+            link = self.links[dst]
+        except KeyError:
+            link = cluster.link(self, dst)
         if link.special or self.held_ns:
             if self.held_ns or link.cut or link.loss or link.duplicate:
                 return cluster.send_specially(self, link, m)
             cluster.on_its_way(link, m, cluster.event)
             return None
-        try:  # costs nothing where it goes well, which is nearly always
-            tail, handler = link.ways[m.__class__]
+        try:
+            tail, handler = link.ways[type(m)]
         except KeyError:
-            tail, handler = link.way(m.__class__)
-        event, now = cluster.next_event, cluster.now_ns
+            tail, handler = link.way(type(m))
+        event, now, delay = cluster.next_event, cluster.now_ns, link.delay
         cluster.next_event = event + 1
-        arrives = now + link.delay(link.random)
-        cluster.rows.extend(pack_head(now, arrives, cluster.event) + tail)
+        arrives = now + delay(link.random)
+        cluster.rows.extend(pack_with_tail(now, arrives, cluster.event, tail))
         cluster.bodies.append(m)
         heappush(cluster.heap, (arrives, event, link, m, handler))
 
@@ -82,13 +85,8 @@ class Node:
         for dst in to:
             self.send(dst, m)
 
-    def set_timer(self, name: str, after_ns: int, about=None) -> None:
-        """Have on_<name>_timeout called after `after_ns` of this node's own clock. A timer of the same name and `about` is replaced."""
-        set_timer(self, name, after_ns, about)
-
-    def cancel_timer(self, name: str, about=None) -> None:
-        """Forget the timer, if it is set."""
-        cancel_timer(self, (name, about))
+    set_timer = set_timer
+    cancel_timer = cancel_timer
 
     def persist(self, *fields: str, force: bool = True, then: str = "", about=None) -> None:
         """Write `fields` (all durable ones where none is named) to the disk.

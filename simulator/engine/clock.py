@@ -22,6 +22,7 @@ def ns_from_ms(ms: float) -> int:
     return round(ms * MS)
 
 
+@lru_cache(maxsize=4096)
 def ns_from_s(seconds: float) -> int:
     """Whole nanoseconds nearest to `seconds`."""
     return round(seconds * S)

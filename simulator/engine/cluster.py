@@ -17,7 +17,7 @@ from simulator.engine.disk import Disk, persist
 from simulator.engine.ledger import Ledger
 from simulator.engine.network import Link, Network
 from simulator.engine.rows import (
-    ACTION, CUT, DELIVERED, DOWN, ENGINE, FATE, IN_FLIGHT, LOST, OUTSIDE, ROW, SIZE, START, WAITING, pack_head)
+    ACTION, CUT, DELIVERED, DOWN, ENGINE, FATE, IN_FLIGHT, LOST, OUTSIDE, ROW, SIZE, START, WAITING, pack_with_tail)
 from simulator.engine.telling import Telling
 from simulator.engine.timers import Timer
 
@@ -54,6 +54,7 @@ class Cluster(Ledger):
         self.armed: dict[tuple[str, str], bool] = {}
         self.node = self.operation = None
         self.unborn = 0
+        self.let_go = None  # while nobody wants the tables, the Recording's function that settles and forgets them
         self.ghost, self.slips = {}, []
         self.message_kinds = {kind: number for number, kind in enumerate(facts.messages)}
         self.timer_kinds = {name: number for number, name in enumerate(facts.timers)}
@@ -71,6 +72,7 @@ class Cluster(Ledger):
         """A new node, which starts by and by."""
         assert len(self.ordered) < OUTSIDE, "a run has at most 65,535 nodes"
         node = role()
+        node.__dict__ = {**node.__dict__}  # CPython 3.11 reads fields five times as fast from a dict that shares no keys with others
         node.id, node.index, node.cluster, node.options, node.roster = id, len(self.ordered), self, self.options, self.roster
         node.kinds = self._kinds(role)
         node.links, node.timers, node.inbox = {}, {}, []
@@ -81,6 +83,7 @@ class Cluster(Ledger):
         node.skew_since_ns = self.now_ns
         node.begin()
         node.seen = node.__dict__.copy()  # how it begins is in the keyframe, or in the row of its joining
+        self.telling.begun(node)
         self.nodes[id] = node
         self.ordered.append(node)
         self.playing.setdefault(node.role, []).append(node)
@@ -143,7 +146,7 @@ class Cluster(Ledger):
             except Crashed:
                 self._after(self.node)
             if self.next_event - self.telling.settled_at > BURST:
-                self.settle()
+                (self.let_go or self.settle)()
         self.now_ns = until_ns
 
     def _burst(self, until_ns: int) -> None:
@@ -155,7 +158,7 @@ class Cluster(Ledger):
             while heap and heap[0][0] <= until_ns and events < BURST:
                 at, event, what, m, handler = heappop(heap)
                 events += 1
-                if what.__class__ is Link:
+                if type(what) is Link:
                     node = what.node
                     if stale or node.hindered or what.cut:
                         self._special(at, event, what, m, handler)
@@ -178,16 +181,16 @@ class Cluster(Ledger):
                     del node.timers[m]
                     handler(node) if m[1] is None else handler(node, m[1])
                 if node.__dict__ != node.seen:
-                    changed(self, node)
+                    changed(self, node, handler)
         finally:
             self.counts.delivered += delivered
             self.events += events
 
     def _special(self, at: int, event: int, what, m, handler) -> None:
         """An event that is neither a plain delivery nor a plain timer."""
-        if what.__class__ is Later:
+        if type(what) is Later:
             self.now_ns, self.event = at, event
-            self.settled(event, DELIVERED)
+            self.rows[(event - self.base) * SIZE + FATE] = DELIVERED
             return what.run()
         worked = self.worked.pop(event, None)  # whatever becomes of it now, it waits no longer
         if self._void(at, event):
@@ -268,10 +271,11 @@ class Cluster(Ledger):
 
     def on_its_way(self, link: Link, m, cause: int, fate: int = IN_FLIGHT) -> int:
         """One more message on its way, or lost on it; its number."""
-        tail, handler = link.ways.get(m.__class__) or link.way(m.__class__)
-        arrives = link.arrival_ns(self.now_ns, m.__class__, m)
+        kind, now_ns = type(m), self.now_ns
+        tail, handler = link.ways.get(kind) or link.way(kind)
+        arrives = link.arrival_ns(now_ns, kind, m)
         event, self.next_event = self.next_event, self.next_event + 1
-        self.rows.extend(pack_head(self.now_ns, arrives, cause) + tail)
+        self.rows.extend(pack_with_tail(now_ns, arrives, cause, tail))
         self.bodies.append(m)
         if fate == IN_FLIGHT:
             heappush(self.heap, (arrives, event, link, m, handler))
@@ -342,6 +346,7 @@ class Cluster(Ledger):
         node.__dict__.clear()
         node.begin()
         node.__dict__.update(node.disk.holds)
+        self.telling.begun(node)
         node.seen = {name: node.seen[name] for name in node.__dict__ if name in node.seen}  # both in one order, as always
         self._after(node)
         self.telling.health(self, node)

@@ -36,6 +36,7 @@ class Cluster(Ledger, Generic[_Config_co]):
     node: Node
     operation: Operation  # None except while properties that watch "operations" are checked
     unborn: int
+    let_go: Callable[[], None] | None
     ghost: dict[Hashable, Any]
     slips: list[int]
     message_kinds: dict[type, int]

@@ -5,6 +5,8 @@ after it has asked for a write leaves only when the write is done: so nobody eve
 a crash could take back (write-ahead logging; Mohan et al., ARIES, TODS 17(1), 1992).
 """
 
+from functools import partial
+
 from simulator.engine.timers import soon
 
 
@@ -47,27 +49,28 @@ class Disk:
 
 def persist(cluster, node, fields: tuple[str, ...], force: bool, then: tuple) -> None:
     """Write `fields` of `node` to its disk; see Node.persist. then: (name of the handler or "", about)."""
-    disk = node.disk
-    values = {field: node.__dict__[field] for field in fields}
+    disk, state, values = node.disk, node.__dict__, {}
+    for field in fields:
+        values[field] = state[field]
     if not force:
         return _lazily(cluster, node, fields, values)
     cluster.counts.forced += 1
     if disk.buffer:
         values, disk.buffer = {**disk.buffer, **values}, {}
-    done_ns = max(cluster.now_ns, disk.free_ns) + disk.fsync_ns
+    done_ns = (disk.free_ns if disk.free_ns > cluster.now_ns else cluster.now_ns) + disk.fsync_ns
     cluster.telling.write(cluster, node, fields, True, done_ns)
     if done_ns > cluster.now_ns or disk.pending:  # never before an older write that ends at this very moment
         disk.free_ns = node.held_ns = done_ns
         write = (done_ns, values, then)
         disk.pending.append(write)
-        return cluster.later(done_ns, lambda: _written(cluster, node, write))
+        return cluster.later(done_ns, partial(_written, cluster, node, write))
     disk.store(cluster.now_ns, values)
     if then[0]:
         soon(node, *then)
     seen = node.seen
     for field in fields:
         if seen.get(field) is values[field]:  # it changed in an earlier event
-            return cluster.later(done_ns, lambda: cluster.telling.ask(cluster, node, fields))
+            return cluster.later(done_ns, partial(cluster.telling.ask, cluster, node, fields))
 
 
 def _lazily(cluster, node, fields: tuple[str, ...], values: dict) -> None:
@@ -97,7 +100,10 @@ def _flush(cluster, disk: Disk, pending: list) -> None:
 def _written(cluster, node, write: tuple) -> None:
     """A forced write is done, unless it died with its node: what waited for it leaves."""
     disk = node.disk
-    if not any(one is write for one in disk.pending):
+    for one in disk.pending:
+        if one is write:
+            break
+    else:
         return
     disk.pending.remove(write)
     disk.store(cluster.now_ns, write[1])

@@ -6,7 +6,7 @@ Readers of a trace restore whole values with `whole_changes` and `whole_disk`; t
 """
 
 from collections.abc import Iterable, Iterator
-from itertools import compress
+from itertools import compress, filterfalse, repeat
 from operator import is_not
 from typing import Any
 
@@ -15,6 +15,12 @@ from simulator.engine.plain import named, plain
 
 FEW = 4
 """A tuple with at most this many items is stored whole."""
+
+MANY = 10
+"""A dict with more entries than this is searched for changes by iterators, which are slower to set up and faster for each entry."""
+
+EDITABLE = frozenset({tuple, dict, Log, list})
+"""`edit` returns the whole value for every other type."""
 
 _NOTHING = object()
 Edit = tuple[int, Any]
@@ -25,49 +31,60 @@ WHOLE, ITEMS, ENTRIES, LOGS = range(4)
 
 def edit(before: Any, after: Any) -> Edit:
     """The diff from `before` to `after`, or the whole value if the diff would be no shorter."""
-    kind = after.__class__
-    if kind is not before.__class__:
+    kind = type(after)
+    if kind is not type(before):
         return WHOLE, after
+    if kind is dict and before and after:
+        return _entries(before, after)
     if kind is tuple and len(after) > FEW and before:
         return _items(before, after)
     if kind is Log:
         return _log(before, after)
-    if kind is dict and before and after:
-        return _entries(before, after)
     if kind is list:
         plain(after)  # raises: a node's state cannot hold a list
     return WHOLE, after
 
 
 def _entries(before: dict[object, object], after: dict[object, object]) -> Edit:
-    was = before.get
     pairs: Iterable[tuple[object, object]] = after.items()
-    if len(before) == len(after) and [*before] == [*after]:  # the usual case: the same keys, a few new values
-        pairs = compress(pairs, map(is_not, after.values(), before.values()))
-    came = tuple([pair for pair in pairs if (old := was(pair[0], _NOTHING)) is not pair[1] and old != pair[1]])
-    logs = came and came[0][1].__class__ is Log
+    if len(after) > MANY:
+        pairs = compress(pairs, map(is_not, after.values(), map(before.get, after, repeat(_NOTHING))))
+    came, kept = [], len(after)
+    for key, value in pairs:
+        if key not in before:
+            came.append((key, value))
+            kept -= 1
+        elif (old := before[key]) is not value and old != value:
+            came.append((key, value))
+    logs = came and type(came[0][1]) is Log
     if len(came) == len(after) and not logs:
         return WHOLE, after
-    gone = () if before.keys() <= after.keys() else tuple([key for key in before if key not in after])
-    return _logs(before, came, gone) if logs else (ENTRIES, (gone, came))
+    gone = () if kept == len(before) else tuple(filterfalse(after.__contains__, before))
+    return _logs(before, came, gone) if logs else (ENTRIES, (gone, tuple(came)))
 
 
-def _logs(before: dict[object, object], came: tuple[tuple[object, object], ...], gone: tuple[object, ...]) -> Edit:
+def _logs(before: dict[object, object], came: list[tuple[object, object]], gone: tuple[object, ...]) -> Edit:
     """The diff of a dict of logs: an existing log contributes only its own splices."""
-    edits = [(key, value, edit(before[key], value) if key in before else (WHOLE, value)) for key, value in came]
-    return LOGS, (gone, tuple([(key, value) for key, value, how in edits if how[0] == WHOLE]),
-                  tuple([(key, how[1]) for key, _value, how in edits if how[0] == ITEMS]))
+    whole, grown = [], []
+    for key, value in came:
+        kind, what = edit(before[key], value) if key in before else (WHOLE, value)
+        if kind == WHOLE:
+            whole.append((key, value))
+        elif kind == ITEMS:
+            grown.append((key, what))
+    return LOGS, (gone, tuple(whole), tuple(grown))
 
 
 def _log(before: Log, after: Log) -> Edit:
     """The diff of two logs, without comparing the entries that they share."""
     shared_until, until = before.start + before.size, after.start + after.size
-    if not before or not after or after.start >= shared_until:
+    if not before.size or not after.size or after.start >= shared_until:
         return WHOLE, after
     if before.items is not after.items or before.start > after.start:
         return _items(before[:], after[:])
-    gone, same = after.start - before.start, min(shared_until, until)
-    return ITEMS, (*(((0, gone, ()),) if gone else ()), (same - after.start, shared_until - same, tuple(after.items[same:until])))
+    gone, same = after.start - before.start, shared_until if shared_until < until else until
+    splice = (same - after.start, shared_until - same, tuple(after.items[same:until]))
+    return ITEMS, ((0, gone, ()), splice) if gone else (splice,)
 
 
 def _items(before: tuple[object, ...], after: tuple[object, ...]) -> Edit:

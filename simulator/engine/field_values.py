@@ -12,9 +12,8 @@ from types import SimpleNamespace
 
 from simulator.engine.actor import Node
 from simulator.engine.log import Log
-from simulator.engine.plain import ATOMS
+from simulator.engine.plain import SCALARS
 
-SCALARS = frozenset(ATOMS)
 FINITE_SCALARS = SCALARS - {float}
 CONTAINERS = (dict, list, set, deque, bytearray)
 

@@ -1,17 +1,29 @@
 """The ledger of a run: one packed row for every message, timer, start and Action, by number."""
 
-from types import SimpleNamespace
+from dataclasses import dataclass
 
 from simulator.engine.rows import AT, CUT, DELIVERED, DOWN, DROPPED, FATE, IN_FLIGHT, LOST, MESSAGE, SIZE, WAITING, pack
 
 COUNTED = {DELIVERED: "delivered", LOST: "lost", CUT: "cut", DOWN: "down", DROPPED: "dropped"}
 
 
+@dataclass(slots=True)
+class Counts:
+    """Messages by what became of them, and writes to disks."""
+
+    lost: int = 0
+    cut: int = 0
+    down: int = 0
+    dropped: int = 0
+    delivered: int = 0
+    forced: int = 0
+    lazy: int = 0
+
+
 class Ledger:
     """Rows from number `base` on, and the message (or a timer's about) of each in `bodies`.
 
     now_ns: the time of the event that is being handled, and `event` its number: the cause of what follows.
-    counts: messages by what became of them, and writes to disks.
     ends, came: for the viewer, when what was not simply delivered ended, and when what had to wait came; by
     number, since they were last taken. None where nobody views.
     """
@@ -25,7 +37,7 @@ class Ledger:
         self.bodies: list = []
         self.ends: dict[int, int] | None = None
         self.came: dict[int, int] | None = None
-        self.counts = SimpleNamespace(lost=0, cut=0, down=0, dropped=0, delivered=0, forced=0, lazy=0)
+        self.counts = Counts()
 
     @property
     def sent(self) -> int:

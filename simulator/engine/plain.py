@@ -6,6 +6,7 @@ from enum import Enum
 from simulator.engine.log import Log
 
 ATOMS = (str, int, float, bool, type(None))
+SCALARS = frozenset(ATOMS)
 REMEMBERED = 20_000
 """NamedTuples that are remembered at a time."""
 
@@ -17,14 +18,16 @@ def plain(value, known: dict | None = None):
     keys of a dict texts ("a/b" where they are tuples). known: remembers what NamedTuples became, so that a
     log that grows is not told anew with each entry; what it gives is shared and must not be changed.
     """
-    if value.__class__ in ATOMS:
+    kind = type(value)
+    if kind in SCALARS:
         return value
-    if isinstance(value, (tuple, Log)):
-        if hasattr(value, "_fields"):
+    if kind is dict or isinstance(value, dict):
+        return {key if type(key) is str else named(key): inner if type(inner) in SCALARS else plain(inner, known)
+                for key, inner in value.items()}
+    if kind is tuple or isinstance(value, (tuple, Log)):
+        if kind is not tuple and hasattr(value, "_fields"):
             return _record(value, known)
-        return [plain(inner, known) for inner in value]
-    if isinstance(value, dict):
-        return {named(key): plain(inner, known) for key, inner in value.items()}
+        return [inner if type(inner) in SCALARS else plain(inner, known) for inner in value]
     if isinstance(value, frozenset):
         return sorted((plain(inner, known) for inner in value), key=repr)
     if is_dataclass(value):
@@ -35,13 +38,15 @@ def plain(value, known: dict | None = None):
 
 
 def _record(value, known: dict | None) -> dict:
-    key = (value.__class__, value)
-    try:
-        if known is not None and key in known:
-            return known[key]
-    except TypeError:  # it holds a dict, which has no hash
-        known = None
-    told = {name: inner if inner.__class__ in ATOMS else plain(inner, known) for name, inner in zip(value._fields, value, strict=True)}
+    if known is not None:
+        key = (type(value), value)
+        try:
+            told = known.get(key)
+            if told is not None:
+                return told
+        except TypeError:  # it holds a dict, which has no hash
+            known = None
+    told = {name: inner if type(inner) in SCALARS else plain(inner, known) for name, inner in zip(value._fields, value)}
     if known is not None:
         if len(known) >= REMEMBERED:
             known.clear()
@@ -51,4 +56,4 @@ def _record(value, known: dict | None) -> dict:
 
 def named(key) -> str:
     """A dict's key as a text."""
-    return "/".join(named(inner) for inner in key) if isinstance(key, tuple) else str(key)
+    return "/".join(map(named, key)) if isinstance(key, tuple) else str(key)

@@ -6,12 +6,13 @@ from simulator.engine.checked_cluster import CheckedCluster
 from simulator.engine.checked_declarations import check_messages, check_unchecked_nodes, check_watches, with_distinct_keys
 from simulator.engine.cluster import Cluster
 from simulator.engine.failure import located
+from simulator.engine.fast_json import fast_lines
 from simulator.engine.nemesis import Nemesis
 from simulator.engine.recording import Recording
 from simulator.engine import script_systems, span
 from simulator.engine.system import System, system_named
 from simulator.engine.telling import picture, wiring
-from simulator.engine.trace import Trace
+from simulator.engine.trace import Trace, lines
 from simulator.engine.totals import MEASURES, summary, totals
 
 
@@ -51,7 +52,7 @@ class Protocol:
     def __init__(self, facts, config, seed: int, cut, header: dict, keep: bool = True):
         """facts: the System. cut: the Plan."""
         self.facts, self.config, self.cut, self.keep = facts, config, cut, keep
-        self.trace = Trace(header)
+        self.trace = Trace(header, fast_lines if facts.plain_values else lines)
         self.warm_ns = header.get("warm_up_ns", 0)
         self._specs = {spec.kind: spec for spec in facts.actions}
         kernel = CheckedCluster if facts.check_nodes else Cluster
@@ -125,6 +126,13 @@ class Protocol:
         cluster = self.cluster
         return {"nodes": [picture(node, self.recording.known) for node in cluster.ordered], **wiring(cluster), "totals": totals(cluster),
                 "open": [operation.row() for operation in cluster.telling.open.values()]}
+
+    def pass_over(self) -> bool:
+        """Keep no tables until the next keyframe, however far off that is. False for a custom system: a sample tests its gauges."""
+        if self.facts.check_nodes or not self.keep:
+            return False
+        self.recording.pass_over()
+        return True
 
     def tables(self, wanted: bool = True) -> dict:
         """What happened since the last call, by table and column; "meta" says how many messages were kept."""

@@ -1,14 +1,15 @@
 """What the viewer gets to see of a run of actors: the messages and timers of each window, and samples at even times."""
 
+import re
 from array import array
 from itertools import count
 from operator import add
 
 from simulator.engine.clock import NEVER
 from simulator.engine.cluster import BURST
-from simulator.engine.field_diff import edit, to_json
+from simulator.engine.field_diff import WHOLE, edit, to_json
 from simulator.engine.gauge_log import GaugeLog
-from simulator.engine.plain import ATOMS, plain
+from simulator.engine.plain import SCALARS, plain
 from simulator.engine.rows import CANCELLED, DELIVERED, DOWN, FATE, FATES, IN_FLIGHT, MESSAGE, OUTSIDE, ROW, SIZE, TIMER, WAITING
 from simulator.engine.totals import latency_ms
 
@@ -17,6 +18,7 @@ MESSAGES_AT_MOST = 5000
 
 NAN = float("nan")
 TIMER_FATES = {IN_FLIGHT: 0, WAITING: 0, DELIVERED: 1, CANCELLED: 2, DOWN: 3}
+UNSETTLED = re.compile(b"[%c%c]" % (IN_FLIGHT, WAITING))
 ROWS = ("changes", "health", "network", "writes", "notes", "actions", "breaches", "reached", "operations", "joined")
 
 
@@ -56,7 +58,7 @@ class Recording:
         self.gauges.open()
         if self._passing:
             self._let_go()
-            self._passing = False
+            self._passing, self._cluster.let_go = False, None
         if self.next_ns == NEVER and now_ns < self._cut.duration_ns:
             self.next_ns = min(now_ns + self._cut.sample_ns, self._cut.duration_ns)
             self._before, self._latencies = self._counts(), len(self._cluster.telling.latencies_ns)
@@ -95,8 +97,7 @@ class Recording:
         gauges, gauges_meta = self.gauges.take()
         made = {**messages, **timers, **gauges, "disk": disk, "samples": self._sampled(), "meta": {"messages": meta, **gauges_meta}}
         made |= {name: rows.get(name, []) for name in ROWS} | cluster.telling.display.take()
-        made["changes"] = [Change({"at_ns": at_ns, "node": id, "field": name, **to_json((kind, what), self.known), "event": event}, value)
-                           for (at_ns, id, name, kind, what, event), value in zip(made["changes"], cluster.telling.values, strict=True)]
+        made["changes"] = self._changes(made["changes"])
         cluster.telling.values = []
         if self.at_most is None:
             made["others"], made["slips"] = self._others(entries), cluster.slips
@@ -105,9 +106,17 @@ class Recording:
         cluster.forget(min(self._carried[0] if self._carried else self._first, cluster.telling.hashed))
         return made
 
+    def _changes(self, rows: list[tuple]) -> list[dict]:
+        known, edited = self.known, iter(self._cluster.telling.values)
+        return [{"at_ns": at_ns, "node": id, "field": name, "value": what if type(what) in SCALARS else plain(what, known), "event": event}
+                if kind == WHOLE else
+                Change({"at_ns": at_ns, "node": id, "field": name, **to_json((kind, what), known), "event": event}, next(edited))
+                for at_ns, id, name, kind, what, event in rows]
+
     def pass_over(self) -> None:
         """Nobody wants the tables of this window, nor any before the next keyframe: many are let go at a time."""
         self._passing, self._samples, self.next_ns = True, [], NEVER
+        self._cluster.let_go = self._let_go
         self.gauges.close()
         if self._cluster.next_event - self._first > BURST:
             self._let_go()
@@ -120,7 +129,7 @@ class Recording:
         cluster.telling.display.take()
         fates = cluster.rows[(self._first - cluster.base) * SIZE + FATE::SIZE]
         self._carried = [number for number in self._carried if cluster.fate(number) in (IN_FLIGHT, WAITING)] + [
-            number for number, fate in enumerate(fates, self._first) if fate in (IN_FLIGHT, WAITING)]
+            self._first + found.start() for found in UNSETTLED.finditer(fates)]
         self._first = cluster.next_event
         cluster.telling.values = []
         for node in cluster.ordered:
@@ -140,7 +149,7 @@ class Recording:
                    for place, (name, kind) in enumerate(zip(names, types, strict=True))}
         columns["hue"] = array("i", [self.hue(m) for m in bodies] if self._cluster.facts.hue else [-1] * len(bodies))
         columns |= self._moments(entries)
-        values = [[value if value.__class__ in ATOMS else plain(value, self.known) for value in m] for m in bodies]
+        values = [[value if type(value) in SCALARS else plain(value, self.known) for value in m] for m in bodies]
         return ({"messages": columns, "bodies": values}, {"seen": seen, "kept": len(entries), "stride": stride})
 
     def _moments(self, entries: list[tuple]) -> dict:

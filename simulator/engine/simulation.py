@@ -68,6 +68,11 @@ class Plan:
     window_ns: int
     sample_ns: int
 
+    @property
+    def count(self) -> int:
+        """The number of windows."""
+        return -(-self.duration_ns // self.window_ns)
+
     def windows(self) -> list[tuple[int, int]]:
         """(from_ns, until_ns) of every Segment, in order; the last may be shorter."""
         starts = range(0, self.duration_ns, self.window_ns)
@@ -111,7 +116,7 @@ def record(simulation: Simulation, actions: Iterable[Action], cut: Plan, first: 
     """
     waiting = sorted(actions, key=lambda action: action.at_ns)  # stable: ties as they were given
     now_ns = 0
-    for number, (from_ns, until_ns) in enumerate(cut.windows()):
+    for number, (from_ns, until_ns) in _windows(simulation, cut, first):
         keyframe = simulation.keyframe() if number >= first else None
         while waiting and waiting[0].at_ns < until_ns:
             action = waiting.pop(0)
@@ -121,6 +126,15 @@ def record(simulation: Simulation, actions: Iterable[Action], cut: Plan, first: 
         tables = simulation.tables(number >= first)
         if number >= first:
             yield Segment(number, from_ns, until_ns, keyframe, tables)
+
+
+def _windows(simulation: Simulation, cut: Plan, first: int) -> list[tuple[int, tuple[int, int]]]:
+    """The numbered windows. Those before `first` are merged into one if the Simulation can `pass_over` any length of time."""
+    pass_over = getattr(simulation, "pass_over", None)
+    if not first or pass_over is None or not pass_over():
+        return list(enumerate(cut.windows()))
+    wanted = list(enumerate(cut.windows()))[first:] if first < cut.count else []
+    return [(first - 1, (0, min(first * cut.window_ns, cut.duration_ns))), *wanted]
 
 
 def _advance(simulation: Simulation, now_ns: int, until_ns: int, step_ns: int, lived: Callable[[], None] | None) -> int:

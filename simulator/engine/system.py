@@ -90,6 +90,7 @@ class System:
     sample:     how many messages and timers a Segment holds at most, where fewer than usual will do (engine/recording.py); 0: as usual.
     check_nodes: whether the fields of a node are checked after every event (engine/checked_cluster.py). Built-in systems turn it
                 off for speed and leave that to their tests; their nodes cannot have a field called `state`.
+    plain_values: whether no field or note ever holds an Enum, NaN or infinity. The trace is then hashed faster (engine/fast_json.py).
     cache:      what the kernel works out once for all runs.
     """
 
@@ -140,6 +141,7 @@ class System:
     timed: tuple[str, ...] = ()
     sample: int = 0
     check_nodes: bool = True
+    plain_values: bool = False
     parse_estimate: Callable | None = None
     costs: Callable | None = None
     node_count: Callable | None = None

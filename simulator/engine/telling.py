@@ -8,17 +8,20 @@ for searches over many seeds.
 from array import array
 from collections import Counter
 from itertools import compress
+from operator import is_not
 
 from simulator.engine.checked_calls import NOT_A_BREACH, NodeError
 from simulator.engine.display_log import DisplayLog
-from simulator.engine.field_diff import WHOLE, edit
+from simulator.engine.field_diff import EDITABLE, WHOLE, edit
 from simulator.engine.failure import note_property
-from simulator.engine.plain import ATOMS, plain
+from simulator.engine.plain import SCALARS, plain
 from simulator.engine.properties import Property
 from simulator.engine.rows import FATE, IN_FLIGHT, KIND, MESSAGE, SIZE, WAITING, WHAT
+from simulator.engine.usual_changes import UsualChanges, usual_changes
 
 IS_MESSAGE = bytes(what == MESSAGE for what in range(256))
 """For each `what` of a row, whether it is a message."""
+OPERATIONS = ("operations",)
 
 
 class Operation:
@@ -32,8 +35,22 @@ class Operation:
 
     def row(self) -> dict:
         """The operation as JSON."""
-        return {"id": self.id, "client": self.client, "f": self.f, "key": plain(self.key), "value": plain(self.value),
-                "invoked_ns": self.invoked_ns, "completed_ns": self.completed_ns, "outcome": self.outcome, "result": plain(self.result)}
+        key, value, result = self.key, self.value, self.result
+        return {"id": self.id, "client": self.client, "f": self.f, "key": key if type(key) in SCALARS else plain(key),
+                "value": value if type(value) in SCALARS else plain(value), "invoked_ns": self.invoked_ns, "completed_ns": self.completed_ns,
+                "outcome": self.outcome, "result": result if type(result) in SCALARS else plain(result)}
+
+
+class _Watchers(dict):
+    """Names of fields that change together -> those of `properties` that watch one of them."""
+
+    def __init__(self, properties: tuple[Property, ...]):
+        super().__init__()
+        self.properties = properties
+
+    def __missing__(self, names: tuple[str, ...]) -> list[Property]:
+        found = self[names] = [one for one in self.properties if any(name in names for name in one.watch)]
+        return found
 
 
 class Telling:
@@ -57,7 +74,8 @@ class Telling:
         self.latencies_ns = array("q")
         self.outcomes = {"ok": 0, "fail": 0, "info": 0}
         self._changes: list[tuple] = []
-        self.values: list = []  # the whole values beside the rows of changes, until those are taken
+        self.values: list = []  # the whole value of each row of changes that holds only an edit, until the rows are taken
+        self._usual: dict[object, UsualChanges] = {}  # by node
         self._postponed: dict[str, Property] = {}  # to be asked once every node has started
         self.hashed = 0  # rows before this one are in the digest
         self.settled_at = 0
@@ -65,55 +83,84 @@ class Telling:
         self.display = DisplayLog()
         self.revision = 0  # grows with every change of a node and every row
 
-    def changed(self, world, node) -> None:
-        """Note which fields of `node` changed, and ask the properties that watch them."""
-        state, seen = node.__dict__, node.seen
-        if len(state) == len(seen):  # then they hold the same fields in the same order
-            names = tuple([name for name, value, old in zip(state, state.values(), seen.values()) if value is not old and value != old])
-        else:
-            names = tuple([name for name, value in state.items() if name not in seen or seen[name] != value])
-        shown, watching = self._plans.get(names) or self._plan(names)
-        if shown and self.trace is not None:
-            id, at_ns, event = node.id, world.now_ns, world.event
-            for name in shown:
-                value = state[name]
-                kind, what = (WHOLE, value) if value.__class__ in ATOMS else edit(seen.get(name), value)
-                self._changes.append((at_ns, id, name, kind, what, event))
-                self.values.append(value)
+    def begun(self, node) -> None:
+        """`node` has the fields with which it starts, or starts again."""
+        self._usual[node] = usual_changes(self._cache.setdefault("layouts", {}), tuple(node.__dict__))
+
+    def changed(self, world, node, handler=None) -> None:
+        """Note which fields of `node` changed, and ask the properties that watch them. handler: the one that has run, if known."""
+        state, seen, traced = node.__dict__, node.seen, self.trace is not None
+        names = ()
+        try:
+            for name in self._usual[node].by_handler[handler]:
+                if state[name] is not seen[name] and (value := state[name]) != (old := seen[name]):
+                    names += (name,)
+                    seen[name] = value
+                    if traced and name[0] != "_":
+                        kind, what = edit(old, value) if type(value) in EDITABLE else (WHOLE, value)
+                        self._changes.append((world.now_ns, node.id, name, kind, what, world.event))
+                        if kind != WHOLE:
+                            self.values.append(value)
+        except KeyError:  # the handler runs for the first time, or has deleted a field
+            pass
+        if not names or state != seen:
+            names = self._changed_unusually(world, node, handler, names)
         node.seen = state.copy()
         self.revision += 1
+        watching = self._plans[names]
         if watching:
             self._look(world, node, watching)
+
+    def _changed_unusually(self, world, node, handler, noted: tuple[str, ...]) -> tuple[str, ...]:
+        """Compare every field. noted: those that have their rows already. Returns all that changed, in their order."""
+        state, seen = node.__dict__, node.seen
+        if len(state) == len(seen):  # then they hold the same fields in the same order
+            suspects = compress(state, map(is_not, state.values(), seen.values()))
+        else:
+            suspects = state
+        others = tuple([name for name in suspects if name not in seen or seen[name] != state[name]])
+        if handler is not None:
+            self._usual[node].learn(handler, others)
+        names = tuple(filter({*noted, *others}.__contains__, state)) if noted else others
+        if self.trace is not None:
+            rows = {}
+            for name in noted:
+                if name[0] != "_":  # take the row back: all must be in the order of the fields
+                    row = self._changes.pop()
+                    rows[row[2]] = row
+                    if row[3] != WHOLE:
+                        self.values.pop()
+            for name in names:
+                if name[0] != "_":
+                    row = rows.get(name) or (world.now_ns, node.id, name, *edit(seen.get(name), state[name]), world.event)
+                    self._changes.append(row)
+                    if row[3] != WHOLE:
+                        self.values.append(state[name])
+        return names
 
     def ask(self, world, node, names: tuple[str, ...]) -> None:
         """Ask the properties that watch one of `names`, in the order of their declaration."""
-        _shown, watching = self._plans.get(names) or self._plan(names)
+        watching = self._plans[names]
         if watching:
             self._look(world, node, watching)
 
-    def _plan(self, names: tuple[str, ...]) -> tuple[tuple[str, ...], list[Property]]:
-        """What to do where these fields change together: those that are told, and the properties that watch one of them."""
-        shown = tuple([name for name in names if name[0] != "_"])
-        self._plans[names] = shown, [one for one in self._asked if any(name in names for name in one.watch)]
-        return self._plans[names]
-
-    def _planned(self, properties: tuple[Property, ...]) -> dict[tuple, tuple]:
+    def _planned(self, properties: tuple[Property, ...]) -> "_Watchers":
         """The plans by names of fields, where these properties are asked; worked out once for all runs."""
-        self._asked = properties
-        return self._cache.setdefault(("plans", tuple([one.key for one in properties])), {})
+        key = ("plans", tuple([one.key for one in properties]))
+        if key not in self._cache:
+            self._cache[key] = _Watchers(properties)
+        return self._cache[key]
 
     def catch_up(self, world, node) -> None:
         """Ask the properties that waited for nodes to start, if all have."""
         if self._postponed and not world.unborn:
             waited, self._postponed = self._postponed, {}
-            self._look(world, node, waited.values())
+            self._look(world, node, [one for one in waited.values() if one.key not in self.reached])
 
     def _look(self, world, node, properties) -> None:
         for one in properties:
             if one.started and world.unborn:
                 self._postponed[one.key] = one
-                continue
-            if not one.always and one.key in self.reached:
                 continue
             world.node = node
             try:
@@ -129,7 +176,7 @@ class Telling:
         if not one.always:
             if found:
                 self.reached[one.key] = world.now_ns
-                self._plans = self._planned(tuple([other for other in self._asked if other is not one]))
+                self._plans = self._planned(tuple([other for other in self._plans.properties if other.key != one.key]))
                 self._row("reached", {"at_ns": world.now_ns, "property": one.key})
         elif one.key not in self.breaches:  # it is asked on, for its ghost must go on
             if not hasattr(found, "template"):
@@ -142,8 +189,9 @@ class Telling:
     def write(self, world, node, fields: tuple[str, ...], forced: bool, done_ns: int) -> None:
         """A write to a disk was asked for; it is done at `done_ns` unless the node crashes before."""
         if self.trace is not None:
-            self._row("writes", {"at_ns": world.now_ns, "done_ns": done_ns, "node": node.id, "fields": list(fields),
-                                 "forced": forced, "event": world.event})
+            self.trace.row("writes", {"at_ns": world.now_ns, "done_ns": done_ns, "node": node.id, "fields": [*fields],
+                                      "forced": forced, "event": world.event})
+            self.revision += 1
 
     def note(self, world, node, template: str, values: dict) -> None:
         """A sentence for the log."""
@@ -189,7 +237,8 @@ class Telling:
         if outcome == "ok" and (not self._timed or operation.f in self._timed):
             self.latencies_ns.append(world.now_ns - operation.invoked_ns)
         if self.trace is not None:
-            self._row("operations", operation.row())
+            self.trace.row("operations", operation.row())
+            self.revision += 1
         self._about(world, world.nodes[operation.client], operation)
 
     def abandon(self, world, node) -> None:
@@ -198,9 +247,11 @@ class Telling:
             self.complete(world, number, "info", None)
 
     def _about(self, world, node, operation: Operation) -> None:
-        world.operation = operation
-        self.ask(world, node, ("operations",))
-        world.operation = None
+        watching = self._plans[OPERATIONS]
+        if watching:
+            world.operation = operation
+            self._look(world, node, watching)
+            world.operation = None
 
     def _row(self, table: str, row: dict) -> None:
         if self.trace is not None:
@@ -212,8 +263,11 @@ class Telling:
         changes, self._changes = self._changes, []
         if self.trace.older is None:
             return self.trace.rows("changes", changes)
-        for row, value in zip(changes, self.values[-len(changes):], strict=True):
-            at_ns, id, name, _kind, _edit, event = row
+        edits = sum(row[3] != WHOLE for row in changes)
+        edited = iter(self.values[len(self.values) - edits:])
+        for row in changes:
+            at_ns, id, name, kind, what, event = row
+            value = what if kind == WHOLE else next(edited)
             self.trace.row("changes", row, {"at_ns": at_ns, "node": id, "field": name, "value": plain(value), "event": event})
 
     def settle(self, world) -> None:

@@ -1,7 +1,7 @@
 """Static types of telling.py, which writes the trace of a cluster and checks its properties."""
 
 from array import array
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, Literal, NotRequired, TypedDict
 
 from simulator.engine.actor import Node
@@ -11,6 +11,7 @@ from simulator.engine.properties import Property
 from simulator.engine.trace import Trace
 
 IS_MESSAGE: bytes
+OPERATIONS: tuple[str]
 
 class _BreachRow(TypedDict):
     at_ns: int
@@ -50,7 +51,8 @@ class Telling:
     def __init__(
         self, trace: Trace | None, properties: tuple[Property, ...], cache: dict[object, object], timed: tuple[str, ...] = ()
     ) -> None: ...
-    def changed(self, world: Cluster, node: Node) -> None: ...
+    def begun(self, node: Node) -> None: ...
+    def changed(self, world: Cluster, node: Node, handler: Callable[..., None] | None = None) -> None: ...
     def ask(self, world: Cluster, node: Node, names: tuple[str, ...]) -> None: ...
     def catch_up(self, world: Cluster, node: Node) -> None: ...
     def write(self, world: Cluster, node: Node, fields: tuple[str, ...], forced: bool, done_ns: int) -> None: ...

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable
-from functools import partial
 from heapq import heappush
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -26,8 +25,8 @@ class Timer(NamedTuple):
     event: int
 
 
-_new_timer = partial(tuple.__new__, Timer)
-"""Builds a Timer from a pair in half the usual time. Nearly every message sets one."""
+_new = tuple.__new__
+"""Builds a NamedTuple in half the usual time. Nearly every message sets a timer."""
 
 
 def clock_of(node: Node) -> int:
@@ -36,25 +35,37 @@ def clock_of(node: Node) -> int:
     return now + node.skew_ns + round((now - node.skew_since_ns) * node.drift_ppm / 1e6)
 
 
-def set_timer(node: Node, name: str, after_ns: int, about: Hashable) -> None:
-    """See Node.set_timer."""
-    cluster, key = node.cluster, (name, about)
-    if key in node.timers:
-        cancel_timer(node, key)
-    if node.drift_ppm or after_ns.__class__ is not int or not 0 <= after_ns <= MAX_NS:
-        _arm(node, key, clock_of(node) + after_ns)
-    else:
-        _put(node, key, cluster.now_ns + node.skew_ns + after_ns, cluster.now_ns + after_ns)
-
-
-def cancel_timer(node: Node, key: Key) -> None:
-    """See Node.cancel_timer."""
-    timer = node.timers.pop(key, None)
-    if timer is not None:
-        cluster = node.cluster
-        cluster.rows[(timer.event - cluster.base) * SIZE + FATE] = CANCELLED
+def set_timer(node: Node, name: str, after_ns: int, about: Hashable = None) -> None:
+    """Have on_<name>_timeout called after `after_ns` of this node's own clock. A timer of the same name and `about` is replaced."""
+    cluster, timers, key = node.cluster, node.timers, (name, about)
+    now_ns = cluster.now_ns
+    if key in timers:
+        _due_ns, event = timers.pop(key)
+        cluster.rows[(event - cluster.base) * SIZE + FATE] = CANCELLED
         if cluster.ends is not None:
-            cluster.ends[timer.event] = cluster.now_ns
+            cluster.ends[event] = now_ns
+    if node.drift_ppm or type(after_ns) is not int or not 0 <= after_ns <= MAX_NS:
+        _arm(node, key, clock_of(node) + after_ns)
+        return
+    # The rest is `_put`, written out: a call would add a fifth to the time.
+    kind, handler = node.kinds.timers.get(name) or _kind(node, name)
+    event, at_ns, index = cluster.next_event, now_ns + after_ns, node.index
+    cluster.next_event = event + 1
+    cluster.others += 1
+    cluster.rows.extend(pack(now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER))
+    cluster.bodies.append(about)
+    timers[key] = _new(Timer, (at_ns + node.skew_ns, event))
+    heappush(cluster.heap, (at_ns, event, node, key, handler))
+
+
+def cancel_timer(node: Node, name: str, about: Hashable = None) -> None:
+    """Forget the timer, if it is set."""
+    timer = node.timers.pop((name, about), None)
+    if timer is not None:
+        cluster, event = node.cluster, timer.event
+        cluster.rows[(event - cluster.base) * SIZE + FATE] = CANCELLED
+        if cluster.ends is not None:
+            cluster.ends[event] = cluster.now_ns
 
 
 def change_clock(node: Node, skew_ns: int, drift_ppm: float) -> None:
@@ -64,7 +75,7 @@ def change_clock(node: Node, skew_ns: int, drift_ppm: float) -> None:
     node.skew_since_ns, node.drift_ppm = cluster.now_ns, drift_ppm
     for key, (due_ns, event) in list(node.timers.items()):
         if cluster.rows[(event - cluster.base) * SIZE + WHAT] == TIMER:
-            cancel_timer(node, key)
+            cancel_timer(node, key[0], key[1])
             _arm(node, key, due_ns)
 
 
@@ -73,7 +84,7 @@ def soon(node: Node, name: str, about: Hashable) -> None:
     cluster = node.cluster
     event = cluster.row(cluster.now_ns, node.index, node.index, 0, ENGINE)
     key = (name, about, event)
-    node.timers[key] = _new_timer((0, event))
+    node.timers[key] = _new(Timer, (0, event))
     heappush(cluster.heap, (cluster.now_ns, event, node, key, cluster.handler(type(node), f"on_{name}")))
 
 
@@ -90,7 +101,7 @@ def _put(node: Node, key: Key, due_ns: int, at_ns: int) -> None:
     cluster.others += 1
     cluster.rows.extend(pack(cluster.now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER))
     cluster.bodies.append(key[1])
-    node.timers[key] = _new_timer((due_ns, event))
+    node.timers[key] = _new(Timer, (due_ns, event))
     heappush(cluster.heap, (at_ns, event, node, key, handler))
 
 

@@ -6,6 +6,7 @@ nor how rows of different tables came to be interleaved.
 """
 
 import json
+from collections import defaultdict
 from hashlib import sha256
 
 from simulator.engine.plain import plain
@@ -48,10 +49,12 @@ class Trace:
     older: where it is wanted, the hashes by table as engines up to 5 made them. settle: called before a digest, for rows that are yet to come.
     """
 
-    def __init__(self, header: dict):
+    def __init__(self, header: dict, encode=lines):
+        """encode: a function that gives the same bytes as `lines`."""
+        self._encode = encode
         self._header = sha256(canonical(header))
         self._hashes = {}
-        self._rows = {}
+        self._rows = defaultdict(list)
         self._hashed = {}  # how many of those rows are in the hashes
         self._watchers = {}
         self.rows_total = 0
@@ -60,14 +63,14 @@ class Trace:
 
     def row(self, table: str, row, older: dict | None = None) -> None:
         """Add one row of JSON values, which must not be changed afterwards. older: what engines up to 5 had in its place."""
-        self._rows.setdefault(table, []).append(row)
+        self._rows[table].append(row)
         self.rows_total += 1
         if self.older is not None:
             self.older.setdefault(table, sha256()).update(canonical(as_recorded(row) if table in TABLES_WITH_SENTENCES else older or row) + b"\n")
 
     def rows(self, table: str, rows: list) -> None:
         """The same for many rows, where nobody wants to know what engines up to 5 had."""
-        self._rows.setdefault(table, []).extend(rows)
+        self._rows[table].extend(rows)
         self.rows_total += len(rows)
 
     def block(self, table: str, rows, count: int) -> None:
@@ -87,8 +90,8 @@ class Trace:
     def take(self) -> dict[str, list[dict]]:
         """The rows added by `row` since the last take, by table."""
         self._settle()
-        rows, self._rows, self._hashed = self._rows, {}, {}
-        return rows
+        rows, self._rows, self._hashed = self._rows, defaultdict(list), {}
+        return dict(rows)
 
     def digest(self, header: dict | None = None) -> str:
         """64 hex digits over everything so far; the Trace can go on afterwards. header: as an older engine began it, for `older`."""
@@ -106,7 +109,7 @@ class Trace:
             done = self._hashed.get(table, 0)
             if done < len(rows):
                 new = rows[done:] if done else rows
-                self._hash(table).update(lines([*map(as_recorded, new)] if table in TABLES_WITH_SENTENCES else new))
+                self._hash(table).update(self._encode([*map(as_recorded, new)] if table in TABLES_WITH_SENTENCES else new))
                 self._hashed[table] = len(rows)
 
     def _hash(self, table: str):

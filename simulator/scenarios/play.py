@@ -194,6 +194,7 @@ class _Counting:
     def __init__(self, simulation: Simulation, playing: Playing):
         self._simulation, self._playing = simulation, playing
         self.advance, self.keyframe, self.tables = simulation.advance, simulation.keyframe, simulation.tables
+        self.pass_over = getattr(simulation, "pass_over", None)
 
     def apply(self, action: Action) -> None:
         try:
@@ -237,7 +238,7 @@ def finish(playing: Playing, lived: Callable[[], None] | None = None) -> dict:
     gc.freeze()  # the search for garbage would look through all that is loaded, again and again
     gc.set_threshold(GARBAGE_AFTER, *often[1:])  # and a run makes next to none that needs a search
     try:
-        for _segment in playing.segments(first=len(playing.plan.windows()), lived=lived):
+        for _segment in playing.segments(first=playing.plan.count, lived=lived):
             pass
         return playing.summary()
     finally:

@@ -3,7 +3,6 @@
 It prints {scenario: system} as one line of JSON, then answers each line "MODE SCENARIO" with "EVENTS CPU_SECONDS".
 """
 
-import gc
 import json
 import sys
 import time
@@ -33,8 +32,6 @@ def serve() -> None:
     print(json.dumps({name: document.system for name, document in documents.items()}), flush=True)
     for line in sys.stdin:
         mode, name = line.split()
-        gc.collect()  # no run pays for the garbage of the one before
-        gc.freeze()
         began = time.process_time()
         events = run(mode, documents[name])
         print(events, time.process_time() - began, flush=True)

@@ -93,7 +93,7 @@ from simulator.systems.edge.story import STORY
     disturbed=resume_after_action,
     sample=2000,
     unjudged=N_("Devices publish readings and submit tasks; they do not read or write keys, so consistency models do not apply."),
-    check_nodes=False,
+    check_nodes=False, plain_values=True,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
     """The nodes of a run, from the cloud down to the devices."""

@@ -112,7 +112,7 @@ def estimate(config: Config, duration_ns: int, _inputs: object) -> float:
     disturbed=resume_before_action,
     unjudged=N_("Clients submit jobs; they do not read or write keys, so consistency models do not apply. The output is checked against "
                 "a sequential run."),
-    check_nodes=False,
+    check_nodes=False, plain_values=True,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
     """The client, the active and standby masters, the shared file system and the workers."""

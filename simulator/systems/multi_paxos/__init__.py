@@ -104,7 +104,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     metrics=metrics,
     measures=(Measure("metrics.slots", better=1, grows=True), Measure("metrics.executed", better=1, grows=True),
               Measure("metrics.repeats", better=-1, grows=True)),
-    check_nodes=False,
+    check_nodes=False, plain_values=True,
 )
 def cast(config: Config) -> dict:
     """The nodes, in order."""

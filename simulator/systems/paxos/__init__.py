@@ -90,7 +90,7 @@ def _highest(world) -> int:
     metrics=metrics,
     measures=(Measure("metrics.chosen_ms", better=-1), Measure("metrics.values"), Measure("metrics.learned", better=1),
               Measure("metrics.numbers", better=-1, grows=True)),
-    check_nodes=False,
+    check_nodes=False, plain_values=True,
 )
 def cast(config: Config) -> dict:
     """The nodes, in order: each role on nodes of its own, or all on each server."""

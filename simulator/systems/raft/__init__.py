@@ -143,7 +143,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     performs={"exclude": _change("remove"), "include": _change("add")},
     refuses={"restart_wiped": N_("Raft requires stable storage: a server that has lost its disk must rejoin as a new member. Remove it "
                                  "and add another.")},
-    check_nodes=False,
+    check_nodes=False, plain_values=True,
 )
 def cast(config) -> dict[str, type[Node]]:
     """The servers, the clients, and the administrator."""

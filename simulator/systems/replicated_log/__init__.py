@@ -95,7 +95,7 @@ from simulator.systems.replicated_log.story import STORY
     performs=PERFORMS,
     disturbed=resume_all,
     timed=("send",),
-    check_nodes=False,
+    check_nodes=False, plain_values=True,
 )
 def cast(config: Config) -> dict[str, type[Node]]:
     """The initial nodes: controllers, brokers, producers and consumers."""

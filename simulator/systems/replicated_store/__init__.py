@@ -112,7 +112,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
     measures=MEASURES,
     quorums=quorums,
     refuses={"restart_wiped": N_("Replicas rely on their disks: wiping one would lose writes that it has acknowledged.")},
-    check_nodes=False,
+    check_nodes=False, plain_values=True,
 )
 def cast(config) -> dict[str, type[Node]]:
     """The replicas, the clients, and whoever else the design needs."""

@@ -65,7 +65,7 @@ def estimate(config: Config, duration_ns: int, _inputs: dict) -> float:
                 "during the run instead."),
     refuses={"restart_wiped": N_("Disk loss is not supported: a NameNode would lose the metadata of all files, and a DataNode with a "
                                  "new disk counts as a new node. Remove the DataNode and add another.")},
-    check_nodes=False,
+    check_nodes=False, plain_values=True,
 )
 def cast(config: Config) -> dict:
     """The nodes of the design, in order."""

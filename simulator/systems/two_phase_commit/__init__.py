@@ -110,7 +110,7 @@ def estimate(config: Config, duration_ns: int, inputs: dict) -> float:
     measures=MEASURES,
     refuses={"restart_wiped": N_("Atomic commit requires a durable log: a node that loses its disk cannot honour its votes and counts "
                                  "as a new node.")},
-    check_nodes=False,
+    check_nodes=False, plain_values=True,
 )
 def cast(config: Config) -> dict:
     """The nodes, in order: clients, coordinators, participants, and acceptors where the protocol has any."""

@@ -1,0 +1,56 @@
+"""Encodes rows for the digest with orjson, which gives the same bytes as `trace.lines` in a fraction of the time.
+
+Whatever orjson refuses or might write differently goes to `trace.lines`. Two differences cannot be seen in its output: it writes an
+Enum by value, and NaN or infinity as null. So only systems that declare `plain_values` use it.
+"""
+
+from collections.abc import Callable
+from typing import cast
+
+import orjson
+
+from simulator.engine.plain import plain
+from simulator.engine.trace import canonical, lines
+
+Change = tuple[int, str, str, int, object, int]
+"""A row of the table `changes`: (at_ns, node, field, kind of edit, value or edit, event)."""
+
+OPTIONS = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS
+DIGITS_AS_ZERO = bytes.maketrans(b"123456789", b"000000000")
+
+_exact_tuple = cast("Callable[[object], object]", ().__add__)
+"""Turns a NamedTuple into a tuple without running Python code, and refuses everything else."""
+
+
+def fast_lines(rows: list[Change] | list[dict[str, object]]) -> bytes:
+    """The same as `lines(rows)`."""
+    try:
+        prepared = [row if type(row) is not tuple or type(row[4]) is not dict else _with_string_keys(row, row[4]) for row in rows]
+        try:
+            text = orjson.dumps(prepared, _exact_tuple, OPTIONS)
+        except TypeError:
+            text = orjson.dumps(prepared, _converted, OPTIONS)
+    except TypeError:  # an inner dict has a key that is not a string, or an integer has more than 64 bits
+        return lines(rows)
+    return lines(rows) if _may_differ(text) else text[1:-1] + b","
+
+
+def _with_string_keys(row: Change, value: dict[object, object]) -> object:
+    """A row whose value is a whole dict, in a form that orjson writes as `lines` does."""
+    if not value or type(first := next(iter(value))) is str:
+        return row
+    if isinstance(first, tuple):
+        return plain(row)
+    at_ns, node, field, kind, _value, event = row
+    if type(first) is int and len(value) == 1:
+        return at_ns, node, field, kind, {str(first): value[first]}, event
+    return at_ns, node, field, kind, orjson.Fragment(canonical(value)), event  # json sorts integer keys as numbers
+
+
+def _converted(value: object) -> object:
+    return [*value] if isinstance(value, tuple) else plain(value)
+
+
+def _may_differ(text: bytes) -> bool:
+    """Whether the text may hold a character that `json` escapes, or a float that `json` writes with an exponent."""
+    return not text.isascii() or b"\x7f" in text or b"0.0000" in text or b"0e" in text.translate(DIGITS_AS_ZERO)
