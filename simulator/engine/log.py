@@ -57,7 +57,7 @@ class Log(Generic[Entry]):
             return self.items[self.start + place]
         if isinstance(place, slice):
             first, end, step = place.indices(self.size)
-            return tuple(self.items[self.start + first:self.start + max(first, end):step])
+            return tuple(self.items[self.start + first:self.start + (end if end > first else first):step])
         if not -self.size <= place < self.size:
             raise IndexError(place)
         return self.items[self.start + (place if place >= 0 else self.size + place)]
@@ -80,6 +80,6 @@ class Log(Generic[Entry]):
 
 
 def _view(items: list[Entry], start: int, size: int) -> Log[Entry]:
-    log: Log[Entry] = Log.__new__(Log)
+    log: Log[Entry] = object.__new__(Log)
     log.items, log.start, log.size = items, start, size
     return log

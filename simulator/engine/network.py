@@ -53,13 +53,13 @@ def constant(ns: int) -> Callable:
 
 def uniform(minimum_ns: int, maximum_ns: int) -> Callable:
     """Evenly spread from minimum to maximum."""
-    span = maximum_ns - minimum_ns
+    span = float(maximum_ns - minimum_ns)
     return lambda random: minimum_ns + floor(span * random())
 
 
 def shifted_exponential(minimum_ns: int, mean_ns: int) -> Callable:
     """A minimum, and an exponential part that makes the mean `mean_ns`."""
-    rest = mean_ns - minimum_ns
+    rest = float(mean_ns - minimum_ns)
 
     def draw(random):
         # The first lines of chance.exponential, written out: this is drawn for every message.

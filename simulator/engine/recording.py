@@ -118,7 +118,7 @@ class Recording:
         self._passing, self._samples, self.next_ns = True, [], NEVER
         self._cluster.let_go = self._let_go
         self.gauges.close()
-        if self._cluster.next_event - self._first > BURST:
+        if self._cluster.next_event - self._first > BURST or self._cluster.now_ns == self._cut.duration_ns:
             self._let_go()
 
     def _let_go(self) -> None:

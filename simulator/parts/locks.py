@@ -27,7 +27,7 @@ class Waiting(NamedTuple):
 
 def free(locks: Mapping[str, Lock], waiting: Mapping[Transaction, Waiting], key: str, write: bool) -> bool:
     """Whether a lock can be granted immediately: it is compatible with the current holders, and no request for the key is queued."""
-    return is_compatible(locks.get(key), write) and all(request.key != key for request in waiting.values())
+    return is_compatible(locks.get(key), write) and not (waiting and key in [request.key for request in waiting.values()])
 
 
 def is_compatible(lock: Lock | None, write: bool, txn: Hashable = None) -> bool:
@@ -43,8 +43,14 @@ def granted(locks: Mapping[str, Lock], txn: Hashable, key: str, write: bool) -> 
 
 def released(locks: Mapping[str, Lock], txn: Hashable) -> dict[str, Lock]:
     """A copy of `locks` with all locks of `txn` released."""
-    remaining = {key: Lock(lock.write, tuple(holder for holder in lock.holders if holder != txn)) for key, lock in locks.items()}
-    return {key: lock for key, lock in remaining.items() if lock.holders}
+    remaining = {}
+    for key, lock in locks.items():
+        holders = lock.holders
+        if txn not in holders:
+            remaining[key] = lock
+        elif len(holders) > 1:
+            remaining[key] = Lock(lock.write, tuple([holder for holder in holders if holder != txn]))
+    return remaining
 
 
 def next_grantable(locks: Mapping[str, Lock], waiting: Mapping[Transaction, Waiting]) -> Transaction | None:

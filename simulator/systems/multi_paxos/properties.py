@@ -4,6 +4,7 @@ The history keeps, slot by slot, the command that was decided and what a single 
 what was accepted is read from the disks, for a vote that a crash took back was never told to anybody.
 """
 
+from itertools import filterfalse
 from typing import NamedTuple
 
 from simulator.engine.properties import Breach, always, sometimes
@@ -26,6 +27,7 @@ class History:
 
     decided: slot -> command. after: by slot, from 0. slots: (client, number) -> the slot where it was executed.
     clash: the first (slot, one command, another) that were both chosen or decided.
+    promised: acceptor -> its highest promise. counted: proposer -> its `promises` as last seen. voted: (acceptor, slot, vote) of all.
     """
 
     def __init__(self, options):
@@ -33,6 +35,7 @@ class History:
         self.decided, self.votes, self.slots = {}, {}, {}
         self.seen_votes, self.seen_logs = {}, {}
         self.after = [After({}, 0)]
+        self.promised, self.voted, self.counted = {}, set(), {}
         self.latest: dict[str, int] = {}
         self.clash = self._votes = self._log = None
 
@@ -52,9 +55,8 @@ class History:
         before = self.seen_logs.get(node.id, {})
         if log is not before:
             self.seen_logs[node.id] = log
-            for slot, command in log.items():
-                if slot not in before:
-                    self._decide(slot, command)
+            for slot in filterfalse(before.__contains__, log):
+                self._decide(slot, log[slot])
 
     def state(self, slot: int) -> After | None:
         """What there is after `slot`; None where an earlier slot is not decided yet."""
@@ -85,12 +87,16 @@ class History:
 
 def history(world) -> History:
     """The history, with what the node of this event has added."""
-    if "history" not in world.ghost:
-        world.ghost["history"] = History(world.options)
-    found = world.ghost["history"]
+    found = world.ghost.get("history") or _history(world)
     if isinstance(world.node, Server):
         found.see(world.node)
     return found
+
+
+def _history(world) -> History:
+    if "history" not in world.ghost:
+        world.ghost["history"] = History(world.options)
+    return world.ghost["history"]
 
 
 @always(N_("Agreement: at most one command is chosen per slot."), watch=("accepted", "log"))
@@ -106,13 +112,19 @@ def one_command_a_slot(world):
 @always(N_("No broken promises: a server never votes in a ballot lower than one it has promised."), watch=("promises", "accepted"))
 def promise_kept(world):
     """P1a of Lamport 2001. A promise counts from when the one that asked for it has it."""
-    node, kept, known = world.node, world.ghost.setdefault("promised", {}), world.ghost.setdefault("known", set())
+    node, past = world.node, _history(world)
     if not isinstance(node, Server):
         return None
-    for acceptor in node.promises:
-        kept[acceptor] = max(kept.get(acceptor, node.ballot), node.ballot)
-    fresh = [(node.id, slot, vote) for slot, vote in node.accepted.items() if (node.id, slot, vote) not in known]
-    known.update(fresh)
+    kept, known, fresh = past.promised, past.voted, []
+    if past.counted.get(node.id) is not node.promises:
+        past.counted[node.id] = node.promises
+        for acceptor in node.promises:
+            if acceptor not in kept or kept[acceptor] < node.ballot:
+                kept[acceptor] = node.ballot
+    for slot, vote in node.accepted.items():
+        if (one := (node.id, slot, vote)) not in known:
+            known.add(one)
+            fresh.append(one)
     for _id, slot, vote in fresh:
         if lower(vote.ballot, kept.get(node.id)):
             return Breach(N_("{node} voted in slot {slot} with ballot {ballot} after promising ballot {promised}."),
@@ -201,7 +213,7 @@ def the_leader_changes(world):
 def a_proposal_is_adopted(world):
     """P2c."""
     node = world.node
-    return isinstance(node, Server) and any(slot in node.found for slot in node.proposals)
+    return isinstance(node, Server) and not node.found.keys().isdisjoint(node.proposals)
 
 
 @sometimes(N_("A gap is filled with a no-op."), watch=("log",))

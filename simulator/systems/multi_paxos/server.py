@@ -8,6 +8,7 @@ from simulator.engine.actor import Node
 from simulator.engine.clock import MS, ns_from_ms
 from simulator.engine.words import N_
 from simulator.parts.ballot import Ballot, lower
+from simulator.parts.records import without
 from simulator.parts.run_totals import run_totals
 from simulator.systems.multi_paxos.config import quorum
 from simulator.systems.multi_paxos.messages import (
@@ -19,6 +20,18 @@ def placed(slots: dict[int, object], slot: int, value) -> dict[int, object]:
     more = {**slots, slot: value}
     in_order = slot in slots or not slots or slot > next(reversed(slots))
     return more if in_order else dict(sorted(more.items()))
+
+
+def above(slots: dict[int, object], floor: int) -> dict[int, object]:
+    """`slots`, which are in order, without those up to `floor`; the same dict if there are none."""
+    rest = slots
+    for slot in slots:
+        if slot > floor:
+            break
+        if rest is slots:
+            rest = slots.copy()
+        del rest[slot]
+    return rest
 
 
 class Acceptor(Node):
@@ -44,19 +57,20 @@ class Acceptor(Node):
             self.persist("promised")
         if src != self.id:
             self.follow(None)
-        votes = tuple((slot, vote) for slot, vote in self.accepted.items() if slot >= m.first)
+        votes = tuple(above(self.accepted, m.first - 1).items())
         self.send(src, Promise(m.ballot, self.applied, votes))
 
     def on_accept(self, m: Accept, src: str):
         """Phase 2b: accept, unless a higher number was promised."""
-        if lower(m.ballot, self.promised):
-            return self.send(src, Preempted(m.ballot, self.promised))
-        self.promised = m.ballot
-        if m.slot > self.applied:
-            self.accepted = placed(self.accepted, m.slot, Vote(m.ballot, m.command))
+        ballot, slot, command = m
+        if ballot is not self.promised and lower(ballot, self.promised):
+            return self.send(src, Preempted(ballot, self.promised))
+        self.promised = ballot
+        if slot > self.applied:
+            self.accepted = placed(self.accepted, slot, Vote(ballot, command))
         self.persist("promised", *Replica.kept)
         self.follow(src)
-        self.send(src, Accepted(m.ballot, m.slot))
+        self.send(src, Accepted(ballot, slot))
 
 
 class Replica(Node):
@@ -95,7 +109,10 @@ class Replica(Node):
             self.applied = slot
         if self.applied > before:
             totals = run_totals(self.cluster)
-            totals["applied"], totals["executed"] = max(totals["applied"], self.applied), max(totals["executed"], self.executed)
+            if self.applied > totals["applied"]:
+                totals["applied"] = self.applied
+            if self.executed > totals["executed"]:
+                totals["executed"] = self.executed
             self.forget()
             self.persist(*Replica.kept, force=False)
 
@@ -121,11 +138,10 @@ class Replica(Node):
 
     def forget(self):
         """Slots far behind the last one that was executed, and votes for slots that were."""
-        self.floor = max(self.floor, self.applied - self.options.log_kept)
-        if any(slot <= self.floor for slot in self.log):
-            self.log = {slot: command for slot, command in self.log.items() if slot > self.floor}
-        if any(slot <= self.applied for slot in self.accepted):
-            self.accepted = {slot: vote for slot, vote in self.accepted.items() if slot > self.applied}
+        floor = self.applied - self.options.log_kept
+        if floor > self.floor:
+            self.floor = floor
+        self.log, self.accepted = above(self.log, self.floor), above(self.accepted, self.applied)
 
     def on_ask(self, m: Ask, src: str):
         """Another replica lacks slots: tell it, or where they are forgotten, give it a copy of the state."""
@@ -158,6 +174,7 @@ class Server(Replica, Acceptor):
 
     role = "server"
     durable = ("number", "promised", *Replica.kept)
+    __slots__ = ("_others", "_overdue", "_quorum", "_since")  # no property watches these, so they need not be compared after each event
 
     def begin(self):
         """It follows, and knows of no leader."""
@@ -167,6 +184,8 @@ class Server(Replica, Acceptor):
         self.proposals, self.votes, self.next_slot, self.lacking = {}, {}, 1, 0
         self._overdue: tuple[int, ...] = ()
         self._since = {}
+        self._others = [server for server in self.roster["server"] if server != self.id]
+        self._quorum = quorum(self.options)
 
     def on_start(self):
         """A leader may be there already."""
@@ -188,7 +207,7 @@ class Server(Replica, Acceptor):
 
     def is_quorum(self, count: int) -> bool:
         """Whether so many servers are enough."""
-        return count >= quorum(self.options) and (2 * count > len(self.roster["server"]) or self.lacks("quorum_is_not_a_majority"))
+        return count >= self._quorum and (2 * count > len(self.roster["server"]) or self.lacks("quorum_is_not_a_majority"))
 
     def step_down(self):
         """It no longer leads, nor tries to."""
@@ -253,26 +272,26 @@ class Server(Replica, Acceptor):
     def propose(self, slot: int, command: Command):
         """Phase 2a."""
         self.proposals, self.votes = {**self.proposals, slot: command}, {**self.votes, slot: frozenset()}
-        self._since = {**self._since, slot: self.cluster.now_ns}
+        self._since[slot] = self.cluster.now_ns
         self.broadcast(Accept(self.ballot, slot, command), self.roster["server"])
 
     def on_accepted(self, m: Accepted, src: str):
         """With a quorum of votes the command is chosen."""
-        if m.ballot != self.ballot or self.phase != "leading" or m.slot not in self.proposals:
+        ballot, slot = m
+        if slot not in self.proposals or ballot != self.ballot or self.phase != "leading":
             return
-        self.votes = {**self.votes, m.slot: self.votes[m.slot] | {src}}
-        if not self.is_quorum(len(self.votes[m.slot])):
+        voters = self.votes[slot] | {src}
+        self.votes = {**self.votes, slot: voters}
+        if not self.is_quorum(len(voters)):
             return
         self.reach("chosen")
-        command = self.proposals[m.slot]
-        self.proposals = {slot: other for slot, other in self.proposals.items() if slot != m.slot}
-        self.votes = {slot: who for slot, who in self.votes.items() if slot != m.slot}
+        command = self.proposals[slot]
+        self.proposals, self.votes = without(self.proposals, slot), without(self.votes, slot)
         totals = run_totals(self.cluster)
         totals["commits"] += 1
-        totals["commit_ns"] += self.cluster.now_ns - self._since[m.slot]
-        self._since = {slot: at_ns for slot, at_ns in self._since.items() if slot in self.proposals}
-        self.broadcast(Decided(m.slot, command), [server for server in self.roster["server"] if server != self.id])
-        self.decide(m.slot, command)
+        totals["commit_ns"] += self.cluster.now_ns - self._since.pop(slot)
+        self.broadcast(Decided(slot, command), self._others)
+        self.decide(slot, command)
 
     def answer(self, client: str, reply: Reply):
         """The leader tells the client."""
@@ -290,20 +309,19 @@ class Server(Replica, Acceptor):
 
     def on_heartbeat_timeout(self):
         """Tell that it is there, and repeat what has not been answered for a whole heartbeat."""
-        others = [server for server in self.roster["server"] if server != self.id]
-        self.broadcast(Heartbeat(self.ballot, self.applied), others)
+        self.broadcast(Heartbeat(self.ballot, self.applied), self._others)
         if self.applied < self.lacking:
-            self.broadcast(Ask(self.applied), [server for server in others if self.promises.get(server, 0) > self.applied])
+            self.broadcast(Ask(self.applied), [server for server in self._others if self.promises.get(server, 0) > self.applied])
         for slot in self._overdue:
             if slot in self.proposals:
                 missing = [server for server in self.roster["server"] if server not in self.votes[slot]]
                 self.broadcast(Accept(self.ballot, slot, self.proposals[slot]), missing)
-        self._overdue = tuple(sorted(self.proposals))
+        self._overdue = tuple(sorted(self.proposals)) if self.proposals else ()
         self.set_timer("heartbeat", ns_from_ms(self.options.heartbeat_ms))
 
     def on_heartbeat(self, m: Heartbeat, src: str):
         """The leader is there; it may have executed more than this server."""
-        if lower(m.ballot, self.promised):
+        if m.ballot is not self.promised and lower(m.ballot, self.promised):
             return self.send(src, Preempted(m.ballot, self.promised))
         self.follow(src)
         if m.applied > self.applied:

@@ -59,7 +59,8 @@ def promise_kept(world):
     """P1a (section 2.2). A promise counts from when a proposer has it."""
     node, kept, known = world.node, world.ghost.setdefault("promised", {}), world.ghost.setdefault("known", set())
     for acceptor in getattr(node, "promises", ()):
-        kept[acceptor] = max(kept.get(acceptor, node.ballot), node.ballot)
+        if acceptor not in kept or kept[acceptor] < node.ballot:
+            kept[acceptor] = node.ballot
     accepted = getattr(node, "accepted", None)
     if accepted is None or (node.id, accepted) in known:  # not new: it was there before the promise
         return None

@@ -113,14 +113,15 @@ class Acceptor(Participant):
 
     def on_prepare(self, m: Prepare, src: str):
         """Phase 1b: promise, if the number is greater than that of any request it has responded to."""
-        if self.promised is not None and m.ballot <= self.promised:
-            if m.ballot < self.promised:
-                self.send(src, Preempted(m.ballot, self.promised))
+        ballot = m.ballot
+        if self.promised is not None and ballot <= self.promised:
+            if ballot < self.promised:
+                self.send(src, Preempted(ballot, self.promised))
             return
-        self.promised = m.ballot
+        self.promised = ballot
         if not self.lacks("promise_is_not_persisted"):
             self.persist("promised")
-        self.send(src, Promise(m.ballot, self.accepted))
+        self.send(src, Promise(ballot, self.accepted))
 
     def on_accept(self, m: Accept, src: str):
         """Phase 2b: accept, unless it has responded to a prepare request with a greater number."""
@@ -237,7 +238,9 @@ class Proposer(Learner):
         self.number += 1
         self.tries += 1
         totals = run_totals(self.cluster)
-        totals["ballots"], totals["highest"] = totals["ballots"] + 1, max(totals["highest"], self.number)
+        totals["ballots"] += 1
+        if self.number > totals["highest"]:
+            totals["highest"] = self.number
         self.ballot, self.value, self.promises, self.phase = Ballot(self.number, self.id), None, {}, "preparing"
         self.persist(*Proposer.durable)
         self.broadcast(Prepare(self.ballot), self.acceptors)
@@ -277,7 +280,8 @@ class Proposer(Learner):
         self.refused += 1
         if m.ballot != self.ballot or self.phase not in ("preparing", "accepting"):
             return
-        self.number = max(self.number, m.promised.number)
+        if m.promised.number > self.number:
+            self.number = m.promised.number
         self.phase = "preempted"
 
     def on_retry_timeout(self):

@@ -14,7 +14,7 @@ class Elections:
 
     def restart_election_timer(self) -> None:
         """A new timeout, drawn anew each time, so that split votes are rare and soon resolved."""
-        least, most = ns_from_ms(self.options.election_timeout_min_ms), ns_from_ms(self.options.election_timeout_max_ms)
+        least, most = self._election_ns
         self.set_timer("election", least + self.below(most - least + 1))
 
     def on_election_timeout(self) -> None:
@@ -44,8 +44,10 @@ class Elections:
         removed = self.id not in self.members and self.members_index <= self.commit_index
         if self.standing == LEADER or removed:
             return False
+        if self.id in self.members:
+            return True
         known = [entry.command.value for entry in self.log if entry.command.f == "configuration"]
-        return any(self.id in servers for servers in (self.members, self.snapshot.servers, *known))
+        return any(self.id in servers for servers in (self.snapshot.servers, *known))
 
     def stand(self, disrupt: bool = False) -> None:
         """Begin an election: increment the term, vote for oneself, ask all others."""

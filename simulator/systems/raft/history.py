@@ -4,6 +4,7 @@ They see more than any server does: every log there has been, and what was commi
 """
 
 from bisect import bisect_right
+from operator import itemgetter
 
 from simulator.engine.properties import Breach
 from simulator.engine.words import N_
@@ -29,19 +30,20 @@ class Logs:
 
     def look(self, node) -> Breach | None:
         """Look at the log of `node` as it is now."""
-        log, old = node.log, self._seen.get(node.id, ())
-        self._seen[node.id] = log
-        grew = logs.own(log).grew_from(old)
+        log, old = logs.own(node.log), self._seen.get(node.id, ())
+        self._seen[node.id] = node.log
+        grew = log.grew_from(old)
         if not grew and (old and log and old[-1].index > log[-1].index >= old[0].index or _differ(old, log)):
             self.truncated = True
-        for place in range(len(log) - 1, len(old) - 1 if grew else -1, -1):
-            entry = log[place]
+        items, start = log.items, log.start
+        for place in range(start + log.size - 1, start + (old.size if grew else 0) - 1, -1):
+            entry = items[place]
             if not grew and _same(old, entry):
                 return None
-            before = log[place - 1].term if place else node.snapshot.last_term
-            known = self._first.setdefault((entry.index, entry.term), (entry.command, before))
-            if known != (entry.command, before):
-                return Breach(MATCH, node=node.id, index=entry.index, term=entry.term)
+            term, index, command = entry
+            found = command, items[place - 1].term if place > start else node.snapshot.last_term
+            if self._first.setdefault((index, term), found) != found:
+                return Breach(MATCH, node=node.id, index=index, term=term)
         return None
 
 
@@ -74,14 +76,14 @@ class Committed:
 
     def look(self, node) -> Breach | None:
         """Look at what `node` has come to know as committed."""
-        known = self._known.get(node.id, 0)
-        first = max(min(known, node.commit_index), node.snapshot.last_index) + 1
+        known, compacted = self._known.get(node.id, 0), node.snapshot.last_index
+        first = (known if known > compacted else compacted) + 1
         self._known[node.id] = node.commit_index
         breach = None
         for index in range(first, node.commit_index + 1):
             entry = logs.entry_at(node.snapshot, node.log, index)
             other, _term = self.entries.setdefault(index, (entry, node.term))
-            if other is None or entry is None or (other.term, other.command) != (entry.term, entry.command):
+            if other is None or entry is None or other is not entry and (other.term, other.command) != (entry.term, entry.command):
                 breach = breach or Breach(APPLIED, node=node.id, index=index, term=entry and entry.term, other=other and other.term)
         self._apply()
         return breach
@@ -89,7 +91,9 @@ class Committed:
     def value(self, key: str, index: int):
         """What `key` is once all entries up to `index` are applied, each command once."""
         writes = self._writes.get(key, ())
-        place = bisect_right(writes, index, key=lambda write: write[0])
+        if writes and writes[-1][0] <= index:
+            return writes[-1][1]
+        place = bisect_right(writes, index, key=itemgetter(0))
         return writes[place - 1][1] if place else None
 
     def _apply(self) -> None:
@@ -99,8 +103,8 @@ class Committed:
             if command.f == "write" and command.serial > self._serials.get(command.client, 0):
                 self.written[command.key, command.value] = self._applied
                 self._writes.setdefault(command.key, []).append((self._applied, command.value))
-            if command.client is not None:
-                self._serials[command.client] = max(command.serial, self._serials.get(command.client, 0))
+            if command.client is not None and command.serial > self._serials.get(command.client, 0):
+                self._serials[command.client] = command.serial
 
 
 class Registers:

@@ -9,7 +9,7 @@ from simulator.systems.raft.messages import Command, Entry, Snapshot
 
 def own(log: Log | tuple[Entry, ...]) -> Log:
     """The entries as a log that can grow."""
-    return log if isinstance(log, Log) else Log(log)
+    return log if type(log) is Log else Log(log)
 
 
 def last(snapshot: Snapshot, log: Log) -> tuple[int, int]:
@@ -19,7 +19,7 @@ def last(snapshot: Snapshot, log: Log) -> tuple[int, int]:
 
 def last_index(snapshot: Snapshot, log: Log) -> int:
     """The index of the last entry, 0 where there has never been one."""
-    return snapshot.last_index + len(log)
+    return snapshot.last_index + (log.size if type(log) is Log else len(log))
 
 
 def term_at(snapshot: Snapshot, log: Log, index: int) -> int | None:
@@ -27,18 +27,22 @@ def term_at(snapshot: Snapshot, log: Log, index: int) -> int | None:
     place = index - snapshot.last_index - 1
     if place == -1:
         return snapshot.last_term
-    return log[place].term if 0 <= place < len(log) else None
+    log = log if type(log) is Log else Log(log)
+    return log.items[log.start + place].term if 0 <= place < log.size else None
 
 
 def entry_at(snapshot: Snapshot, log: Log, index: int) -> Entry | None:
     """The entry at `index`, where the log has it."""
     place = index - snapshot.last_index - 1
-    return log[place] if 0 <= place < len(log) else None
+    log = log if type(log) is Log else Log(log)
+    return log.items[log.start + place] if 0 <= place < log.size else None
 
 
 def following(snapshot: Snapshot, log: Log, index: int, at_most: int) -> tuple[Entry, ...]:
     """Up to `at_most` entries after `index`."""
     place = index - snapshot.last_index
+    if type(log) is Log and place >= log.size:  # a heartbeat
+        return ()
     return log[place:place + at_most]
 
 

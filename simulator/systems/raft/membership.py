@@ -45,7 +45,11 @@ class Membership:
 
     def others(self) -> tuple[str, ...]:
         """The other servers of the configuration."""
-        return tuple([member for member in self.members if member != self.id])
+        members, others = self._others
+        if members is not self.members:
+            others = tuple([member for member in self.members if member != self.id])
+            self._others = self.members, others
+        return others
 
     def followers(self) -> tuple[str, ...]:
         """Whom the leader replicates to: the others, and a new server that is catching up."""

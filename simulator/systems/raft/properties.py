@@ -29,13 +29,15 @@ def leader_append_only(world):
     if node.role != "server":
         return None
     led = history(world).led
-    term, log = led.pop(node.id, (None, Log()))
+    term, log = led.pop(node.id, (None, None))
     if node.standing != LEADER:
         return None
     led[node.id] = (node.term, node.log)
+    if term != node.term:
+        return None
     dropped = log and log[0].index <= node.snapshot.last_index
     kept = Log(entry for entry in log if entry.index > node.snapshot.last_index) if dropped else log
-    if term == node.term and not logs.own(node.log).begins_with(logs.own(kept)):
+    if not logs.own(node.log).begins_with(logs.own(kept)):
         return Breach(N_("{node} rewrote its log while it was leader in term {term}."), node=node.id, term=term)
     return None
 

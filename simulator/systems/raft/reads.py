@@ -58,12 +58,15 @@ class Reads:
 
     def answer_reads(self, proved: int) -> None:
         """Answer those whose round a majority has answered."""
+        if proved > self._proved:
+            self._proved = proved
+        if not self.reads:
+            return
         waiting = []
         for read in self.reads:
-            if read.round > max(proved, self._proved) or read.index > self.last_applied:
+            if read.round > self._proved or read.index > self.last_applied:
                 waiting.append(read)
             else:
                 self.send(read.client, ClientReply(read.serial, True, self.store.get(read.key), self.id))
-        self._proved = max(proved, self._proved)
         if len(waiting) < len(self.reads):
             self.reads = tuple(waiting)

@@ -54,8 +54,8 @@ class Replication:
     def begin_round(self) -> None:
         """A round of heartbeats; that a majority answers it proves that nobody else led when it began."""
         self._round += 1
-        recent = {number: at for number, at in self._began.items() if number > self._round - ROUNDS_KEPT}
-        self._began = {**recent, self._round: self.clock()}
+        self._began.pop(self._round - ROUNDS_KEPT, None)
+        self._began[self._round] = self.clock()
         for peer in self.followers():
             self.replicate(peer)
         if not self.others():
@@ -73,13 +73,16 @@ class Replication:
         self.forget_change()
 
     def _has_lost_its_majority(self) -> bool:
+        if not self.options.check_quorum:
+            return False
         since_ns = self._led_since_ns if self._lease_ns is None else self._lease_ns
-        return self.options.check_quorum and self.clock() - since_ns > ns_from_ms(self.options.election_timeout_max_ms)
+        return self.clock() - since_ns > ns_from_ms(self.options.election_timeout_max_ms)
 
     def replicate(self, peer: str) -> None:
         """Send what `peer` lacks: entries, none (a heartbeat), or the snapshot where the entries are gone."""
         asked_again = peer in self._asked
-        self._asked = self._asked if asked_again else (*self._asked, peer)
+        if not asked_again:
+            self._asked += (peer,)
         before = self.next_index[peer] - 1
         term = logs.term_at(self.snapshot, self.log, before)
         if term is None:
@@ -91,7 +94,10 @@ class Replication:
 
     def on_append_entries_reply(self, m: AppendEntriesReply, src: str) -> None:
         """A follower has the entries, or says where its log differs."""
-        if self.deposed_by(m.term) or self.standing != LEADER or m.term != self.term or src not in self.next_index:
+        if m.term != self.term:
+            self.deposed_by(m.term)
+            return
+        if self.standing != LEADER or src not in self.next_index:
             return
         if m.success:
             return self.matched(src, m.index, m.round)
@@ -108,28 +114,33 @@ class Replication:
             self.match_index = {**self.match_index, peer: index}
         if self.next_index[peer] <= self.match_index[peer]:
             self.next_index = {**self.next_index, peer: self.match_index[peer] + 1}
-        self._asked = tuple([other for other in self._asked if other != peer])
+        if peer in self._asked:
+            place = self._asked.index(peer)
+            self._asked = self._asked[:place] + self._asked[place + 1:]
         self.answered(peer, round)
         if has_more:
             self.advance_commit()
         if self.standing == LEADER and peer in self.next_index:
-            self.caught_up(peer)
+            if self.change is not None:
+                self.caught_up(peer)
             if peer not in self._asked and self.next_index[peer] <= logs.last_index(self.snapshot, self.log):
                 self.replicate(peer)
 
     def answered(self, peer: str, round: int) -> None:
         """`peer` has taken this leader for the leader in `round`."""
-        self._answered = {**self._answered, peer: max(round, self._answered.get(peer, 0))}
-        proved = self._by_majority({**self._answered, self.id: self._round})
+        if round > self._answered.get(peer, 0):
+            self._answered[peer] = round
+        proved = self._by_majority(self._answered, self._round)
         if proved in self._began:
             self._lease_ns = self._began[proved]
-            self._began = {number: at for number, at in self._began.items() if number > proved}
+            for number in range(next(iter(self._began)), proved + 1):
+                del self._began[number]
         self.answer_reads(proved)
 
     def advance_commit(self) -> None:
         """Commit what a majority has, if it is of the current term: then all before it is committed too (5.4.2)."""
         own = logs.last_index(self.snapshot, self.log) if self.others() else self._stored
-        index = self._by_majority({**self.match_index, self.id: own})
+        index = self._by_majority(self.match_index, own)
         if index <= self.commit_index:
             return
         of_this_term = logs.term_at(self.snapshot, self.log, index) == self.term
@@ -138,24 +149,30 @@ class Replication:
             self.answer_reads(self._proved)
             self.membership_settled()
 
-    def _by_majority(self, numbers: dict) -> int:
-        """The largest number that a majority of the configuration has reached."""
-        reached = sorted([numbers.get(member, 0) for member in self.members], reverse=True)
-        return reached[len(reached) // 2] if reached else 0
+    def _by_majority(self, numbers: dict, own: int) -> int:
+        """The largest number that a majority of the configuration has reached. own: this server's number."""
+        reached, id = [], self.id
+        for member in self.members:
+            reached.append(own if member == id else numbers.get(member, 0))
+        reached.sort()
+        return reached[(len(reached) - 1) // 2] if reached else 0
 
     # The follower
 
     def on_append_entries(self, m: AppendEntries, src: str) -> None:
         """Take the entries, if the log is the same as the leader's up to where they begin (5.3)."""
-        if not self.heard_from(m.term, src):
-            return self.send(src, AppendEntriesReply(self.term, False, m.prev_log_index, None, m.prev_log_index + 1, m.round))
-        if self._differs(m):
-            term, index = logs.hint(self.snapshot, self.log, m.prev_log_index)
-            return self.send(src, AppendEntriesReply(self.term, False, m.prev_log_index, term, index, m.round))
-        self._take(m.entries)
-        last_new = m.prev_log_index + len(m.entries)
-        self.commit_to(min(m.leader_commit, last_new))
-        self.send(src, AppendEntriesReply(self.term, True, last_new, None, 0, m.round))
+        term, before, before_term, entries, leader_commit, round = m
+        if not self.heard_from(term, src):
+            return self.send(src, AppendEntriesReply(self.term, False, before, None, before + 1, round))
+        if self._differs(before, before_term):
+            conflict_term, conflict_index = logs.hint(self.snapshot, self.log, before)
+            return self.send(src, AppendEntriesReply(self.term, False, before, conflict_term, conflict_index, round))
+        if entries:
+            self._take(entries)
+        last_new = before + len(entries)
+        if leader_commit > self.commit_index:
+            self.commit_to(leader_commit if leader_commit < last_new else last_new)
+        self.send(src, AppendEntriesReply(self.term, True, last_new, None, 0, round))
 
     def heard_from(self, term: int, leader: str) -> bool:
         """Follow the leader of `term`, unless that term is over."""
@@ -169,12 +186,12 @@ class Replication:
         self.restart_election_timer()
         return True
 
-    def _differs(self, m: AppendEntries) -> bool:
-        if m.prev_log_index < self.snapshot.last_index:
-            return False  # what the snapshot holds is committed, so it is the leader's too
-        if logs.term_at(self.snapshot, self.log, m.prev_log_index) == m.prev_log_term:
+    def _differs(self, index: int, term: int) -> bool:
+        if logs.term_at(self.snapshot, self.log, index) == term:
             return False
-        return m.prev_log_index > logs.last_index(self.snapshot, self.log) or not self.lacks("takes_entries_without_checking")
+        if index < self.snapshot.last_index:
+            return False  # what the snapshot holds is committed, so it is the leader's too
+        return index > logs.last_index(self.snapshot, self.log) or not self.lacks("takes_entries_without_checking")
 
     def _take(self, entries: tuple) -> None:
         merged, removed = logs.merged(self.snapshot, self.log, entries)
@@ -183,6 +200,6 @@ class Replication:
         if removed:
             self.note(N_("truncates {count} entries that are not in the leader's log"), count=removed)
         self.log = merged
-        if removed or any(entry.command.f == "configuration" for entry in entries):
+        if removed or "configuration" in [entry.command.f for entry in entries]:
             self.members, self.members_index = self.latest_servers()
         self.save("log")

@@ -1,6 +1,7 @@
 """A server of Raft: its state (paper, figure 2), put together from the parts that change it."""
 
 from simulator.engine.actor import Node
+from simulator.engine.clock import ns_from_ms
 from simulator.engine.log import Log
 from simulator.systems.raft.election import FOLLOWER, Elections
 from simulator.systems.raft.membership import Membership
@@ -21,6 +22,10 @@ class Server(Elections, Replication, StateMachine, Reads, Membership, Node):
     role = "server"
     durable = ("term", "voted_for", "log", "snapshot")
 
+    # Nearly every message changes one of these, and no property watches them. In slots they are not compared after each event.
+    __slots__ = ("_answered", "_asked", "_began", "_election_ns", "_first_of_term", "_heard_ns", "_lease_ns", "_led_since_ns", "_others",
+                 "_progress", "_proved", "_round", "_stored")
+
     def begin(self):
         """The first values of figure 2."""
         self.term, self.voted_for, self.log, self.snapshot = 0, None, Log(), NOTHING
@@ -35,6 +40,8 @@ class Server(Elections, Replication, StateMachine, Reads, Membership, Node):
         self._progress = self._led_since_ns = 0
         self._round = self._first_of_term = 0
         self._began, self._answered, self._asked, self._proved = {}, {}, (), 0
+        self._others = ((), ())
+        self._election_ns = ns_from_ms(self.options.election_timeout_min_ms), ns_from_ms(self.options.election_timeout_max_ms)
 
     def on_start(self):
         """Followers wait to hear of a leader; a machine that is new reports to the administrator."""

@@ -1,5 +1,6 @@
 """Clients: one operation at a time, with a session; how an operation is carried out is the design's affair."""
 
+from operator import le
 from typing import NamedTuple
 
 from simulator.engine.clock import S, ns_from_ms
@@ -7,6 +8,11 @@ from simulator.parts.asking import Asker
 from simulator.systems.replicated_store.messages import Answer, Request, Tag
 
 LETTERS = "xyzabcdefghijklmnopqrstuvw"
+
+
+def later(one: tuple[int, ...], other: tuple[int, ...]) -> tuple[int, ...]:
+    """The pointwise maximum of two vector clocks."""
+    return other if all(map(le, one, other)) else tuple(map(max, one, other))
 
 
 class Asked(NamedTuple):
@@ -131,9 +137,9 @@ class Guest(Client):
             return
         if not m.ok:
             return self.finish("fail" if m.certain or self.current.f == "read" else "info")
-        if m.after is None or self.merged(m.after) == self.after:
+        if m.after is None or (after := self.merged(m.after)) == self.after:
             return self.on_session_kept(m)
-        self.after = self.merged(m.after)
+        self.after = after
         self.persist("after", then="session_kept", about=m)
 
     def on_session_kept(self, m: Answer) -> None:
@@ -145,6 +151,4 @@ class Guest(Client):
         """What the session has seen, with what an answer says: an index, or a vector clock."""
         if self.after is None:
             return after
-        if isinstance(after, tuple):
-            return tuple(map(max, self.after, after))
-        return max(self.after, after)
+        return later(self.after, after) if isinstance(after, tuple) else max(self.after, after)

@@ -5,6 +5,7 @@ order the versions of a key. Values are unique, so a value says who wrote it.
 """
 
 from collections import Counter
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from simulator.parts.quorum import majority
@@ -44,23 +45,24 @@ class Past:
         self.known: dict[str, dict[str, Tag]] = {}
         self.causes: dict[tuple, dict[str, Tag]] = {}
         self.begun: dict[int, tuple] = {}
+        self.owners: dict[str, list] = {}
         self.leaders: dict[int, str] = {}
         self.epoch = (0, -1)  # the newest that has answered, and when it first had
         self.counts, self.added, self.lost = Counter(), Counter(), set()
         self.ordered = options.replication.name != "transactions" and getattr(options.replication, "conflicts", "lww") == "lww"
+        self.siblings = getattr(options.replication, "conflicts", "") == "siblings"
         self.ages: list[tuple[int, int]] = []
         self.clocks_moved = False
         self.up_ns: dict[int, int] = {}  # so many replicas up -> for how long
         self.up = (0, 0, None)  # since when, how many; and since when fewer than a majority
-        self._looked_at = self._outcome = self.told = None
+        self.looked_at = self.outcome = self.told = None
 
     def look(self, world) -> None:
-        """Bring it up to date with the operation that has just begun or ended; several properties ask about one."""
+        """Bring it up to date with the operation that has just begun or ended."""
         operation = world.operation
-        if self._looked_at is operation and self._outcome == operation.outcome:
-            return
-        self._looked_at, self._outcome, self.told = operation, operation.outcome, None
-        self.clocks_moved |= any(node.skew_ns or node.drift_ppm for node in world.of("client"))
+        self.looked_at, self.outcome, self.told = operation, operation.outcome, None
+        if self.fresh == "regular":  # only then do the clocks matter
+            self.clocks_moved |= any(node.skew_ns or node.drift_ppm for node in world.of("client"))
         if operation.outcome is None:
             floor = self.seen if self.fresh == "atomic" else self.written
             self.begun[operation.id] = (floor.get(operation.key, NEVER_WRITTEN), self.latest.get(operation.key), self.epoch)
@@ -81,20 +83,19 @@ class Past:
         if operation.outcome != "ok":
             self.counts["refused"] += 1
             return
-        told = world.nodes[operation.client]._told
-        self.told = Ended(told.tag, told.epoch, told.copies, floor, epoch[0], False, None)
+        _number, tag, told_epoch, copies = world.nodes[operation.client]._told
+        stale = False
         if operation.f == "read":
             stale = self._is_stale(operation, latest)
             self.counts["stale"] += stale
             if latest is not None:
-                self.ages.append((operation.invoked_ns - latest.at_ns, int(stale)))
-            self.told = self.told._replace(stale=stale)
-        if told.tag is not None:
-            self._learn(world, operation, told.tag)
+                self.ages.append((operation.invoked_ns - latest.at_ns, 1 if stale else 0))
+        missed = None if tag is None else self._learn(operation, tag)
+        self.told = Ended(tag, told_epoch, copies, floor, epoch[0], stale, missed)
         if operation.f in ("write", "add"):
-            self._acknowledged(world, operation, told.tag)
-        if told.epoch is not None and told.epoch > self.epoch[0]:
-            self.epoch = (told.epoch, world.now_ns)
+            self._acknowledged(world, operation, tag)
+        if told_epoch is not None and told_epoch > self.epoch[0]:
+            self.epoch = (told_epoch, world.now_ns)
 
     def _is_stale(self, operation, latest: Acknowledged | None) -> bool:
         """Whether a write had been acknowledged before the read began that had itself begun after what was read was acknowledged."""
@@ -107,20 +108,22 @@ class Past:
         read = self.by_value.get((operation.key, operation.result))
         return read is not None and read.at_ns < latest.invoked_ns
 
-    def _learn(self, world, operation, tag: Tag) -> None:
-        key, known = operation.key, dict(self.known.get(operation.client, ()))
+    def _learn(self, operation, tag: Tag) -> Tag | None:
+        """Add to what the client knows. Returns the newer version that it knew, if a read has missed one."""
+        key, known, missed = operation.key, self.known.setdefault(operation.client, {}), None
         if operation.f == "read":
-            missed = tag < known.get(key, NEVER_WRITTEN)
-            self.told = self.told._replace(missed=known[key] if missed else None)
-            self.counts["missed"] += missed
+            if tag < known.get(key, NEVER_WRITTEN):
+                missed = known[key]
+            self.counts["missed"] += missed is not None
             for cause, newest in self.causes.get((key, tag), {}).items():
-                known[cause] = max(newest, known.get(cause, NEVER_WRITTEN))
-        known[key] = max(tag, known.get(key, NEVER_WRITTEN))
-        self.known[operation.client] = known
-        self.seen[key] = max(tag, self.seen.get(key, NEVER_WRITTEN))
+                if known.get(cause) is not newest:
+                    _raise(known, cause, newest)
+        _raise(known, key, tag)
+        _raise(self.seen, key, tag)
         if operation.f == "write":
-            self.causes[key, tag] = known
-            self.written[key] = max(tag, self.written.get(key, NEVER_WRITTEN))
+            self.causes[key, tag] = known.copy()
+            _raise(self.written, key, tag)
+        return missed
 
     def _acknowledged(self, world, operation, tag: Tag | None) -> None:
         """Of a counter, the value that counts is the sum of all acknowledged additions."""
@@ -134,7 +137,13 @@ class Past:
             self.latest[key] = made
 
 
-class Ended(NamedTuple):
+def _raise(tags: dict[str, Tag], key: str, tag: Tag) -> None:
+    before = tags.get(key, NEVER_WRITTEN)
+    tags[key] = tag if tag >= before else before
+
+
+@dataclass(slots=True)
+class Ended:
     """What came of an operation that ended well. floor: what it must not be older than where reads are fresh.
 
     before: the newest epoch that had answered somebody before it began. missed: what its client knew and it lacks.
@@ -158,14 +167,18 @@ def past(world) -> Past:
 
 def ended(world) -> tuple:
     """(the operation, Ended) where one has just ended well, else (the operation, None)."""
-    found = past(world)
-    found.look(world)
-    return world.operation, found.told
+    found, operation = world.ghost.get("store") or past(world), world.operation
+    if found.looked_at is not operation or found.outcome != operation.outcome:  # several properties ask about one
+        found.look(world)
+    return operation, found.told
 
 
 def owners(world, key: str) -> list:
     """The replicas that are to keep the key."""
-    return [world.nodes[id] for id in past(world).design.owners(world.options, key, world.roster["replica"])]
+    found = past(world)
+    if key not in found.owners:
+        found.owners[key] = [world.nodes[id] for id in found.design.owners(world.options, key, world.roster["replica"])]
+    return found.owners[key]
 
 
 def divergent(world) -> int:

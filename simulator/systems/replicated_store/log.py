@@ -5,7 +5,7 @@ Left out: pre-vote, changes of the configuration, hints where logs differ. What 
 entries once the log is long.
 """
 
-from simulator.engine.clock import ns_from_ms
+from simulator.engine.clock import MS, ns_from_ms
 from simulator.engine.words import N_
 from simulator.systems.replicated_store.messages import (
     Answer, Append, Appended, Base, Command, Entry, Install, Request, RequestVote, Tag, Version, Voted)
@@ -58,15 +58,20 @@ class LogReplica(Replica):
     @staticmethod
     def keeps(holds: dict, key: str, tag: Tag) -> bool:
         """The entry is in the log on the disk, or among those that the base stands for."""
-        log, base = holds.get("log", ()), holds.get("base", Base())
-        return base.index >= tag.counter or any(entry.index == tag.counter and entry.epoch == tag.number for entry in log)
+        log, base = holds.get("log", ()), holds.get("base")
+        if (base.index if base else Base().index) >= tag.counter:
+            return True
+        for entry in reversed(log):
+            if entry.index == tag.counter and entry.epoch == tag.number:
+                return True
+        return False
 
     # Elections
 
     def _await_leader(self) -> None:
         design = self.options.replication
         span = design.election_timeout_max_ms - design.election_timeout_min_ms
-        self.set_timer("election", ns_from_ms(design.election_timeout_min_ms + span * self.uniform()))
+        self.set_timer("election", round((design.election_timeout_min_ms + span * self.uniform()) * MS))
 
     def on_election_timeout(self) -> None:
         """Nobody leads: stand for election."""
@@ -154,7 +159,8 @@ class LogReplica(Replica):
         self.heard = {**self.heard, src: self.clock()}
         known = self.matched.get(src)
         if m.ok:
-            self.matched = {**self.matched, src: max(m.index, known or 0)}
+            if known is None or m.index > known:
+                self.matched = {**self.matched, src: m.index}
             if known is None and m.index < self.last[0]:
                 self._replicate(src)
             return self._commit_what_a_majority_has()
@@ -165,7 +171,11 @@ class LogReplica(Replica):
                       else Install(self.epoch, self.base))
 
     def _commit_what_a_majority_has(self) -> None:
-        has = sorted((self.last[0], *(self.matched.get(peer) or 0 for peer in self.peers)), reverse=True)[self.quorum - 1]
+        reached = [self.last[0]]
+        for peer in self.peers:
+            reached.append(self.matched.get(peer) or 0)
+        reached.sort(reverse=True)
+        has = reached[self.quorum - 1]
         if has > self.commit and self.epoch_at(has) == self.epoch:
             self.lacks("quorum_is_not_one")
             self._commit(has)
@@ -186,13 +196,15 @@ class LogReplica(Replica):
             return self.send(src, Appended(self.epoch, False, 0))
         if m.prev_index > self.base.index and self.epoch_at(m.prev_index) != m.prev_epoch:
             return self.send(src, Appended(self.epoch, False, max(self.commit, min(m.prev_index - 1, self.last[0]))))
-        fresh = [entry for entry in m.entries if entry.index > self.base.index and self.epoch_at(entry.index) != entry.epoch]
-        if fresh:
-            self.log = (*self.log[:fresh[0].index - self.base.index - 1], *(entry for entry in m.entries if entry.index >= fresh[0].index))
-            self.save("log")
+        for place, entry in enumerate(m.entries):
+            if entry.index > self.base.index and self.epoch_at(entry.index) != entry.epoch:
+                self.log = self.log[:entry.index - self.base.index - 1] + m.entries[place:]
+                self.save("log")
+                break
         end = m.prev_index + len(m.entries)
-        self._commit(min(m.commit, end))
-        self.send(src, Appended(self.epoch, True, max(end, self.base.index)))
+        if m.commit > self.commit:
+            self._commit(min(m.commit, end))
+        self.send(src, Appended(self.epoch, True, end if end > self.base.index else self.base.index))
 
     def on_install(self, m: Install, src: str) -> None:
         """Begin anew from what the leader's dropped entries come to."""
@@ -261,9 +273,11 @@ class LogReplica(Replica):
 
     def _serve_reads(self) -> None:
         """Answer local reads whose sessions have seen no more than this replica has."""
+        if not self.reads:
+            return
         ready = [m for m in self.reads if (m.after or 0) <= self.commit or self.lacks("forgets_sessions")]
         if ready:
-            self.reads = tuple(m for m in self.reads if m not in ready)
+            self.reads = () if len(ready) == len(self.reads) else tuple(m for m in self.reads if m not in ready)
         for m in ready:
             version = self.held(m.key)
             self.send(m.client, Answer(m.number, True, version.value, version.tag, None, self.commit))

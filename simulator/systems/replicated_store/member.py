@@ -182,8 +182,11 @@ class Member(Replica):
         if has is None or has + 1 < first:
             store, sessions = tuple(sorted(self.store.items())), tuple(sorted(self.sessions.items()))
             return self.send(follower, Transfer(self.epoch, self.at, store, sessions))
-        trim = min([self.safe, *(self.acked.get(id, 0) for id in self.followers())])
-        self.send(follower, Ship(self.epoch, has + 1, tuple(change for change in self.log if change.seq > has), trim))
+        trim = self.safe
+        for id in self.followers():
+            if self.acked.get(id, 0) < trim:
+                trim = self.acked.get(id, 0)
+        self.send(follower, Ship(self.epoch, has + 1, tuple([change for change in self.log if change.seq > has]), trim))
 
     def on_resend_timeout(self) -> None:
         """Send again what followers have not acknowledged, and tell the master again of recruits."""

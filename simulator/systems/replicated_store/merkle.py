@@ -11,6 +11,7 @@ from functools import lru_cache
 from simulator.parts.hashing import fingerprint
 
 LEAVES = 16
+EMPTY = fingerprint("")
 
 
 @lru_cache(maxsize=4096)
@@ -24,10 +25,15 @@ def tree(states: Mapping[str, object]) -> dict[int, int]:
     texts: dict[int, list[str]] = {}
     for key in sorted(states):
         texts.setdefault(leaf_of(key), []).append(f"{key}={states[key]!r}")
-    hashes = {leaf: fingerprint("\n".join(texts.get(leaf, ()))) for leaf in range(LEAVES, 2 * LEAVES)}
+    hashes = {leaf: fingerprint("\n".join(texts[leaf])) if leaf in texts else EMPTY for leaf in range(LEAVES, 2 * LEAVES)}
     for node in range(LEAVES - 1, 0, -1):
-        hashes[node] = fingerprint(f"{hashes[2 * node]}/{hashes[2 * node + 1]}")
+        hashes[node] = _parent(hashes[2 * node], hashes[2 * node + 1])
     return hashes
+
+
+@lru_cache(maxsize=1024)  # most subtrees are empty, or unchanged since the last tree
+def _parent(left: int, right: int) -> int:
+    return fingerprint(f"{left}/{right}")
 
 
 def differing(own: Mapping[int, int], told: Iterable[tuple[int, int]]) -> tuple[int, ...]:

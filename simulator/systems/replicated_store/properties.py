@@ -1,5 +1,7 @@
 """What a replicated store promises, each design what it can, and what must come about in some run."""
 
+from operator import attrgetter, ge
+
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.systems.replicated_store.history import differ, divergent, ended, owners, past
@@ -14,6 +16,8 @@ REPAIRED_WITHIN_READS = 100
 IN_FLIGHT_NS = 1_000_000_000
 """How long messages are thought to be on their way."""
 
+_condition = attrgetter("state", "handling_ns")
+
 
 @always(N_("No stale reads (checked only for designs with this guarantee). With ABD, the consensus log, synchronous backups or chain "
            "replication, a read reflects every write and read that completed before it began. With strict quorums (R + W > N), a read "
@@ -22,10 +26,10 @@ def reads_are_fresh(world):
     if world.operation is None:
         return past(world).look_who_is_up(world)  # for the availability of every design
     operation, told = ended(world)
-    found = past(world)
-    if told is None or operation.f != "read" or not found.fresh or told.tag is None or found.clocks_moved and found.fresh == "regular":
+    if told is None or operation.f != "read" or told.tag is None or told.tag >= told.floor:
         return None
-    if told.tag >= told.floor:
+    found = past(world)
+    if not found.fresh or found.clocks_moved:
         return None
     return Breach(N_("Stale read: {client} read {key} = {value}, although a newer value was visible before the read began."),
                   client=operation.client, key=operation.key, value=operation.result)
@@ -47,7 +51,9 @@ def acknowledged_writes_are_stored(world):
     if told is None or operation.f != "write" or told.tag is None:
         return None
     promised = max(past(world).copies, told.copies)
-    has = sum(node.keeps(node.disk.holds, operation.key, told.tag) for node in world.of("replica"))
+    has = 0
+    for node in world.playing["replica"]:
+        has += has < promised and node.keeps(node.disk.holds, operation.key, told.tag)
     if has >= promised:
         return None
     return Breach(N_("{client} received an acknowledgement for {key} = {value} when the write was on only {has} of the {promised} "
@@ -102,13 +108,14 @@ def read_repair_mends(world):
     repairs = world.ghost.setdefault("repairs", [])
     node = world.node
     mending = node.__dict__.get("mending")
-    if not repairs and mending is None:
+    known = node.role != "client" or mending is None or world.ghost.get(("mending", node.id)) is mending
+    if known and not repairs:
         return None
-    quiet = not world.cut and not world.altered and not world.network.loss and all(one.state == "up" and not one.handling_ns for one in world.ordered)
+    quiet = not world.cut and not world.altered and not world.network.loss and {*map(_condition, world.ordered)} == {("up", 0)}
     if not quiet:
         repairs.clear()
         return None
-    if node.role == "client" and mending is not None and world.ghost.get(("mending", node.id)) is not mending:
+    if not known:
         world.ghost["mending", node.id] = mending
         repairs.append((world.now_ns + max(REPAIRED_WITHIN_NS, REPAIRED_WITHIN_READS * mending[3]), mending[:3]))
         repairs.sort(key=lambda one: one[0])
@@ -128,7 +135,7 @@ def dependencies_come_first(world):
     if applied is None:
         return None
     shown = world.node.vector
-    if all(own >= other for own, other in zip(shown, applied.after, strict=True)):
+    if all(map(ge, shown, applied.after)):
         return None
     return Breach(N_("{node} made {key} = {value} visible before one of its dependencies."), node=world.node.id, key=applied.key, value=applied.version.value)
 
@@ -189,12 +196,11 @@ def cause_missed(world):
 @sometimes(N_("Two clients write, and each then misses the other's write: this history is not sequentially consistent."), watch=("operations",))
 def each_misses_the_other(world):
     operation, told = ended(world)
-    if told is None or told.tag is None:
+    if told is None or told.tag is None or (operation.f != "write" and told.tag != NEVER_WRITTEN):
         return False
     line = world.ghost.setdefault("programs", {}).setdefault(operation.client, [])
-    if operation.f == "write" or told.tag == NEVER_WRITTEN:
-        line.append((operation.f, operation.key, told.tag))
-    return operation.f == "read" and told.tag == NEVER_WRITTEN and any(
+    line.append((operation.f, operation.key, told.tag))
+    return operation.f == "read" and any(
         _mutual(line, other, operation.key) for client, other in world.ghost["programs"].items() if client != operation.client)
 
 
@@ -207,7 +213,6 @@ def _mutual(line: list, other: list, key: str) -> bool:
 
 @sometimes(N_("An operation is rejected or times out."), watch=("operations",))
 def refused(world):
-    ended(world)
     return world.operation.outcome in ("fail", "info")
 
 
@@ -251,7 +256,9 @@ def mended_by_trees(world):
 
 @sometimes(N_("A key has siblings (concurrent versions)."), watch=("store",))
 def siblings_seen(world):
-    return any(len(getattr(state, "values", ())) > 1 for state in world.node.__dict__.get("store", {}).values() if hasattr(state, "seen"))
+    if not past(world).siblings:
+        return False
+    return any(len(state.values) > 1 for state in world.node.__dict__.get("store", {}).values())
 
 
 @sometimes(N_("Lost update: two transactions overwrite the same version."), watch=("operations",),

@@ -15,9 +15,12 @@ class Replica(Node):
     role = "replica"
     led = True
     leading, epoch = False, 0
+    __slots__ = ("peers", "quorum")  # the other replicas that the run began with; how many must agree, itself included
 
     def begin(self):
         """An empty store."""
+        self.peers = tuple(id for id in self.roster["replica"] if id != self.id)
+        self.quorum = majority(len(self.roster["replica"])) - (self.options.faulty == "quorum_is_not_one")
         self.store = {}
         if self.led:
             self.leading, self.epoch = False, 0
@@ -37,16 +40,6 @@ class Replica(Node):
         """It has forgotten what it has been asked: for a while it cannot say for certain that something did not happen."""
         self._sure_ns = self.clock() + ns_from_ms(self.options.client_timeout_ms)
         self.on_start()
-
-    @property
-    def peers(self) -> tuple[str, ...]:
-        """The other replicas that the run began with."""
-        return tuple(id for id in self.roster["replica"] if id != self.id)
-
-    @property
-    def quorum(self) -> int:
-        """How many replicas must agree, itself included."""
-        return majority(len(self.roster["replica"])) - (self.options.faulty == "quorum_is_not_one")
 
     def save(self, *fields: str) -> None:
         """Force `fields` to the disk before anything else is sent."""

@@ -1,7 +1,10 @@
 """Clients: they draw transactions and submit them, at a rate of their own or one after the other."""
 
+from bisect import insort
+
 from simulator.engine.actor import Node
 from simulator.engine.clock import S, ns_from_ms
+from simulator.parts.records import without
 from simulator.systems.two_phase_commit.messages import Begin, Part
 
 
@@ -31,7 +34,12 @@ class Client(Node):
     def submit(self):
         """Draw a transaction and send it to a coordinator."""
         parts = self.drawn()
-        touched = {key: ("w" if key in part.writes else "r") for part in parts for key in (*part.reads, *part.writes)}
+        touched = {}
+        for _participant, reads, writes, _veto in parts:
+            for key in reads:
+                touched[key] = "r"
+            for key in writes:
+                touched[key] = "w"
         request = self.invoke("transaction", key=" ".join(touched), value="".join(touched.values()))
         coordinators = self.roster["coordinator"]
         turn = self.submitted if self.options.clients.law == "open" else int(self.id.split("-")[1])
@@ -52,7 +60,7 @@ class Client(Node):
     def over(self, request, outcome, result):
         """The transaction is over, as far as its client is concerned."""
         self.cancel_timer("patience", request)
-        self.pending = {one: since for one, since in self.pending.items() if one != request}
+        self.pending = without(self.pending, request)
         self.complete(request, outcome, result)
         if self.options.clients.law == "closed":
             self.next_in(self.thought_ns())
@@ -77,16 +85,21 @@ class Client(Node):
         """Some participants, in their order, and at each some of its keys, in their order."""
         there = self.roster["participant"]
         chosen = self.some(len(there), self.options.participants_per_transaction)
-        return tuple(self.part(there[number], number) for number in chosen)
+        return tuple([self.part(there[number], number) for number in chosen])
 
     def part(self, participant, number):
         """What the transaction wants of one participant."""
-        keys = tuple(f"k{number}.{key}" for key in self.some(self.options.keys, self.options.keys_per_participant))
+        keys = tuple([f"k{number}.{key}" for key in self.some(self.options.keys, self.options.keys_per_participant)])
         reads = self.uniform() < self.options.read_share
         veto = self.uniform() < self.options.no_share
         return Part(participant, keys if reads else (), () if reads else keys, veto)
 
     def some(self, among, wanted):
         """`wanted` different numbers below `among`, in ascending order."""
-        left = list(range(among))
-        return sorted(left.pop(self.below(len(left))) for _ in range(min(among, wanted)))
+        chosen = []
+        for left in range(among, among - wanted if wanted < among else 0, -1):
+            number = self.below(left)  # counted among those that are left
+            for taken in chosen:
+                number += taken <= number
+            insort(chosen, number)
+        return chosen

@@ -48,10 +48,10 @@ class Coordinator(Master):
         if t is None or t.state != "voting" or src not in t.waits_for:
             return
         self.heard = Heard(m.txn, src, m.vote)
-        t = self.update(m.txn, votes=(*t.votes, (src, m.vote)), waits_for=tuple(one for one in t.waits_for if one != src))
+        t = self.update(m.txn, votes=(*t.votes, (src, m.vote)), waits_for=_except(t.waits_for, src))
         if not t.waits_for and "no" not in dict(t.votes).values():
             self.all_voted(m.txn)
-        elif 2 * len(self.yes(t)) > len(t.branches) and self.lacks("majority_is_enough"):
+        elif 2 * len(t.votes) > len(t.branches) and 2 * len(self.yes(t)) > len(t.branches) and self.lacks("majority_is_enough"):
             self.all_voted(m.txn)
         elif not t.waits_for:
             self.decide(m.txn, "abort")
@@ -74,7 +74,7 @@ class Coordinator(Master):
         t = self.open[txn]
         to = self.yes(t) if decision == "commit" else (*self.yes(t), *t.waits_for)
         self.update(txn, state="deciding", waits_for=to)
-        self.log_decision(txn, decision, tuple(one for one in t.branches if one[0] in to))
+        self.log_decision(txn, decision, tuple([one for one in t.branches if one[0] in to]))
 
     def log_decision(self, txn, decision, branches):
         """Write it down, so that it is on the disk before it is told; not forced where the presumption says the same."""
@@ -113,7 +113,7 @@ class Coordinator(Master):
         t = self.open.get(m.txn)
         if t is None or t.state not in ("committing", "aborting") or src not in t.waits_for:
             return
-        t = self.update(m.txn, waits_for=tuple(one for one in t.waits_for if one != src))
+        t = self.update(m.txn, waits_for=_except(t.waits_for, src))
         if not t.waits_for:
             self.forget(m.txn)
             self.all_know(m.txn)
@@ -182,4 +182,9 @@ class Coordinator(Master):
 
     def yes(self, t):
         """Who has voted yes."""
-        return tuple(participant for participant, vote in t.votes if vote == "yes")
+        return tuple([participant for participant, vote in t.votes if vote == "yes"])
+
+
+def _except(participants: tuple[str, ...], one: str) -> tuple[str, ...]:
+    place = participants.index(one)
+    return participants[:place] + participants[place + 1:]

@@ -21,8 +21,12 @@ def remember(world):
 
 def outcomes(ghost: dict, txn: str) -> dict:
     """participant -> Decision, of the branches that were named in Prepare and have ended."""
-    named, ends = ghost["among"].get(txn, ()), ghost["ends"].get(txn, {})
-    return {branch[0]: ends[branch] for branch in named if branch in ends}
+    found, ends = {}, ghost["ends"].get(txn)
+    if ends:
+        for branch in ghost["among"].get(txn, ()):
+            if branch in ends:
+                found[branch[0]] = ends[branch]
+    return found
 
 
 def _updated(node, ghost: dict):
@@ -41,7 +45,8 @@ def _updated(node, ghost: dict):
 
 
 def _ended(node, ghost: dict):
-    txn, end = next(reversed(node.decided.items()))
+    txn = next(reversed(node.decided))
+    end = node.decided[txn]
     branch = (node.id, end.branch)
     ghost["ends"].setdefault(txn, {}).setdefault(branch, end)
     named = branch in ghost["among"].get(txn, ())
@@ -53,5 +58,6 @@ def _ended(node, ghost: dict):
 
 
 def _told(node, ghost: dict) -> None:
-    txn, told = next(reversed(node.told.items()))
-    ghost["told"].setdefault(txn, told.decision)
+    txn = next(reversed(node.told))
+    if txn not in ghost["told"]:
+        ghost["told"][txn] = node.told[txn].decision

@@ -1,9 +1,11 @@
 """A node that has a log: what it writes there, forced or not, is what it knows after a crash."""
 
+from itertools import filterfalse
 from typing import NamedTuple
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import ns_from_ms
+from simulator.parts.records import without
 
 KEEP = 4
 """Records of transactions that are over which a checkpoint leaves in the log, to be looked at."""
@@ -41,15 +43,17 @@ class Logging(Node):
         A log that has become long is shortened at its old end, as far as the protocol lets the node forget.
         """
         kept = self.log if len(self.log) < 2 * KEEP else self.checkpoint()
-        self.log = (*kept, Record(kind, txn, self.clock(), by, branches, keys))
+        self.log = kept + (Record(kind, txn, self.clock(), by, branches, keys),)
         self.persist("log", force=force, then=then if force else "", about=txn)
         if then and not force:
             getattr(self, f"on_{then}")(txn)
 
     def checkpoint(self) -> tuple[Record, ...]:
         """The log without its oldest records of transactions that are over."""
-        dropped = [record for record in self.log if not self.live(record.txn)][:-KEEP]
-        return tuple(record for record in self.log if record not in dropped)
+        over = [record for record in self.log if not self.live(record.txn)]
+        if len(over) <= KEEP:
+            return self.log
+        return tuple(filterfalse(over[:-KEEP].__contains__, self.log))
 
     def logged(self, txn: str, *kinds: str) -> Record | None:
         """The record of one of these kinds about a transaction, if the log holds one."""
@@ -60,12 +64,9 @@ class Logging(Node):
         self.set_timer(timer, ns_from_ms(patience_ms), txn)
 
 
-def without(entries: dict, key) -> dict:
-    """A copy of `entries` that lacks `key`."""
-    return {one: value for one, value in entries.items() if one != key}
-
-
 def latest(entries: dict, key, value) -> dict:
     """A copy of `entries` with `key` as the last one and at most LATEST in all."""
-    kept = list(without(entries, key).items())[1 - LATEST:]
-    return {**dict(kept), key: value}
+    kept = {**without(entries, key), key: value}
+    while len(kept) > LATEST:
+        del kept[next(iter(kept))]
+    return kept

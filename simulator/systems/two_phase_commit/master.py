@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from simulator.engine.clock import ns_from_ms
 from simulator.engine.words import N_
+from simulator.parts.records import replaced
 from simulator.systems.two_phase_commit.log import Logging, latest, without
 from simulator.systems.two_phase_commit.messages import Abort, Outcome, Pong, Work
 from simulator.systems.two_phase_commit.tally import tally
@@ -54,6 +55,7 @@ class Master(Logging):
 
     role = "coordinator"
     durable = ("log", "lives")
+    __slots__ = ("_requests",)  # no property watches it, so it may change in place
 
     def begin(self):
         """Nothing to do, nothing remembered."""
@@ -63,7 +65,7 @@ class Master(Logging):
         self.open = {}
         self.told = {}
         self.heard = None
-        self._requests = ()
+        self._requests = {}
 
     def on_restart(self):
         """A new life: names of transactions are never used again. Then what the log tells to do."""
@@ -89,7 +91,9 @@ class Master(Logging):
         """A client's transaction: send the work to the participants, to one after the other where locks are ordered."""
         if m.request in self._requests:
             return
-        self._requests = (*self._requests[1 - REQUESTS_KEPT:], m.request)
+        self._requests[m.request] = None
+        if len(self._requests) > REQUESTS_KEPT:
+            del self._requests[next(iter(self._requests))]
         self.begun += 1
         life = f"{self.lives}." if self.lives else ""
         txn = f"{chr(97 + int(self.id.split('-')[1]))}{life}{self.begun}"
@@ -101,9 +105,12 @@ class Master(Logging):
     def set_to_work(self, txn):
         """Send the work to all who have not done it; where locks are ordered, only to the next one."""
         t = self.open[txn]
-        missing = [part for part in t.parts if part.participant not in dict(t.branches)]
-        for part in missing[:1] if self.options.locking == "ordered" else missing:
-            self.send(part.participant, Work(txn, part))
+        done = dict(t.branches)
+        for part in t.parts:
+            if part.participant not in done:
+                self.send(part.participant, Work(txn, part))
+                if self.options.locking == "ordered":
+                    break
         self.wait("again", self.options.resend_ms, txn)
 
     def on_again_timeout(self, txn):
@@ -159,7 +166,7 @@ class Master(Logging):
         """Change a transaction's entry; a new state also notes the time."""
         if "state" in changes:
             changes["since_ns"] = self.clock()
-        t = self.open[txn]._replace(**changes)
+        t = replaced(self.open[txn], changes)
         self.open = {**self.open, txn: t}
         return t
 

@@ -38,7 +38,7 @@ class Participant(Worker):
 
     def live(self, txn):
         """An operator's decision is remembered until the true one is known."""
-        return super().live(txn) or txn in self.heuristic
+        return txn in self.branches or txn in self.heuristic
 
     # Phase 1
 
@@ -119,7 +119,8 @@ class Participant(Worker):
 
     def finish(self, txn, decision, by):
         """As a worker; it is not a recovered one any more."""
-        self.recovered = tuple(one for one in self.recovered if one != txn)
+        if txn in self.recovered:
+            self.recovered = tuple(one for one in self.recovered if one != txn)
         super().finish(txn, decision, by)
 
     # In doubt

@@ -1,11 +1,14 @@
 """What must always be so, whichever protocol runs, and what must come about now and then."""
 
+from operator import attrgetter
+
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.systems.two_phase_commit.history import outcomes, remember
 from simulator.systems.two_phase_commit.tally import tally
 from simulator.systems.two_phase_commit.participant import OPERATOR
 
+_decision = attrgetter("decision")
 ENDS = ("commit", "abort")
 MEMORY = ("in_doubt", "decided", "heard", "told")
 
@@ -21,8 +24,10 @@ def vote_before_message(world):
     if heard is None or heard.vote != "yes" or world.ghost.get("checked") == heard:
         return None
     world.ghost["checked"] = heard
-    disk = world.disk(heard.participant).get("log", ())
-    if heard.participant in outcomes(world.ghost, heard.txn) or any(one.kind == "prepared" and one.txn == heard.txn for one in disk):
+    for record in reversed(world.disk(heard.participant).get("log", ())):
+        if record.txn == heard.txn and record.kind == "prepared":
+            return None
+    if heard.participant in outcomes(world.ghost, heard.txn):
         return None
     return Breach(N_("{participant} voted yes on {txn}, but the vote is not on its disk"), participant=heard.participant, txn=heard.txn)
 
@@ -34,6 +39,11 @@ def atomicity(world):
     if ended is None:
         return None
     txn, ends = ended[0], outcomes(world.ghost, ended[0])
+    for end in ends.values():
+        if end.decision != ended[1].decision:
+            break
+    else:
+        return None
     commits = [node for node, end in ends.items() if end.decision == "commit"]
     aborts = [node for node, end in ends.items() if end.decision == "abort"]
     if not commits or not aborts:
@@ -120,9 +130,8 @@ def promises_are_kept(world):
     node = world.node
     if node.role != "participant":
         return None
-    prepared = {record.txn for record in node.log if record.kind == "prepared"}
     for txn in world.ghost["held"].get(node.id, ()):
-        if txn not in node.branches and txn not in node.heuristic and txn not in prepared:
+        if txn not in node.branches and txn not in node.heuristic and node.logged(txn, "prepared") is None:
             return Breach(N_("{node} voted yes on {txn} but has no record of it"), node=node.id, txn=txn)
     return None
 
@@ -176,7 +185,7 @@ def a_commit(world):
 @sometimes(N_("A transaction aborts."), watch=("decided",))
 def an_abort(world):
     """At some participant."""
-    return any(end.decision == "abort" for end in getattr(world.node, "decided", {}).values())
+    return "abort" in map(_decision, getattr(world.node, "decided", {}).values())
 
 
 @sometimes(N_("A participant is in doubt."), watch=("in_doubt",))
@@ -195,20 +204,26 @@ def recovered_in_doubt(world):
 def blocked(world):
     """Its lock is held by a transaction whose outcome nobody there knows."""
     node = world.node
-    return any(holder in node.in_doubt for one in node.waiting.values() for holder in node.locks[one.key].holders)
+    return bool(node.waiting) and any(holder in node.in_doubt for one in node.waiting.values() for holder in node.locks[one.key].holders)
 
 
 @sometimes(N_("A participant learns the decision from another participant."), watch=("decided",))
 def told_by_another(world):
     """Cooperative termination, or the termination protocol of three-phase commit."""
-    ends = getattr(world.node, "decided", {}).values()
-    return any(end.by in world.roster["participant"] and end.by != world.node.id and end.doubt_ns is not None for end in ends)
+    node, participants = world.node, world.roster["participant"]
+    for end in getattr(node, "decided", {}).values():
+        if end.by in participants and end.by != node.id and end.doubt_ns is not None:
+            return True
+    return False
 
 
 @sometimes(N_("A coordinator recovers a decision from its log."), watch=("open",))
 def taken_up(world):
     """After a crash it goes on telling."""
-    return any(not t.client and t.state in ("committing", "aborting") for t in world.node.open.values())
+    for t in world.node.open.values():
+        if not t.client and t.state in ("committing", "aborting"):
+            return True
+    return False
 
 
 PROPERTIES = (vote_before_message, atomicity, nobody_decides_alone, decisions_are_stable, all_voted_yes, decision_before_message, promises_are_kept,

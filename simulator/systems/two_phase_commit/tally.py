@@ -33,9 +33,13 @@ class Intervals:
 
     def end(self, node: str, txn: str) -> None:
         """End the period, if it has started."""
-        if (node, txn) in self._since_ns:
-            spent_ns = self._world.now_ns - self._since_ns.pop((node, txn))
-            self.count, self.total_ns, self.longest_ns = self.count + 1, self.total_ns + spent_ns, max(self.longest_ns, spent_ns)
+        since_ns = self._since_ns.pop((node, txn), None)
+        if since_ns is not None:
+            spent_ns = self._world.now_ns - since_ns
+            self.count += 1
+            self.total_ns += spent_ns
+            if spent_ns > self.longest_ns:
+                self.longest_ns = spent_ns
 
     @property
     def mean_ms(self) -> float | None:

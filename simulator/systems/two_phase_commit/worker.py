@@ -6,6 +6,7 @@ Until it has voted it may abort its part of a transaction whenever it likes: it 
 from typing import NamedTuple
 
 from simulator.engine.words import N_
+from simulator.parts.records import replaced
 from simulator.systems.two_phase_commit.locks import Waiting, free, granted, next_grantable, released
 from simulator.systems.two_phase_commit.log import Logging, latest, without
 from simulator.systems.two_phase_commit.messages import Ping, Refused, Worked
@@ -76,8 +77,13 @@ class Worker(Logging):
             return
         if m.txn in self.decided:
             return
-        needs = (*((key, False) for key in m.part.reads), *((key, True) for key in m.part.writes))
-        branch = Branch("working", src, self.clock(), m.part.writes, needs, m.part.veto)
+        _participant, reads, writes, veto = m.part
+        needs = ()
+        for key in reads:
+            needs += ((key, False),)
+        for key in writes:
+            needs += ((key, True),)
+        branch = Branch("working", src, self.clock(), writes, needs, veto)
         self.branches = {**self.branches, m.txn: branch}
         self.wait("idle", self.options.idle_timeout_ms, m.txn)
         self.take_locks(m.txn)
@@ -97,7 +103,7 @@ class Worker(Logging):
 
     def serve_queue(self):
         """Give what is free now to those whose turn it is."""
-        while (txn := next_grantable(self.locks, self.waiting)) is not None:
+        while self.waiting and (txn := next_grantable(self.locks, self.waiting)) is not None:
             key, write, since_ns = self.waiting[txn]
             self.cancel_timer("lock", txn)
             tally(self.cluster).lock_wait.end(self.id, txn)
@@ -159,4 +165,4 @@ class Worker(Logging):
 
     def update(self, txn, **changes):
         """Change a branch's entry."""
-        self.branches = {**self.branches, txn: self.branches[txn]._replace(**changes)}
+        self.branches = {**self.branches, txn: replaced(self.branches[txn], changes)}

@@ -29,15 +29,13 @@ class Abd(Option, title=N_("ABD quorums (strong)")):
 class Reader(Client):
     """phase: "fetch", then "store". answers: replica -> its version, of this phase. chosen: what is stored."""
 
+    __slots__ = ("quorum",)  # how many answers make a quorum
+
     def begin(self):
         """Nothing is under way."""
         super().begin()
         self.phase, self.answers, self.chosen = "", {}, NOTHING
-
-    @property
-    def quorum(self) -> int:
-        """How many answers make a quorum."""
-        return majority(len(self.roster["replica"])) - (self.options.faulty == "quorum_is_not_one")
+        self.quorum = majority(len(self.roster["replica"])) - (self.options.faulty == "quorum_is_not_one")
 
     def carry_out(self) -> None:
         """The first phase: what is the newest version?"""
@@ -60,25 +58,29 @@ class Reader(Client):
 
     def on_fetched(self, m: Fetched, src: str) -> None:
         """A majority has answered: a write takes the next tag, a read what is newest."""
-        if self.current is None or m.number != self.current.number or self.phase != "fetch":
+        if self.phase != "fetch" or self.current is None or m.number != self.current.number:
             return
         self.answers = {**self.answers, src: m.state}
         if len(self.answers) < self.quorum:
             return
         self.lacks("quorum_is_not_one")
-        newest = max(self.answers.values(), key=lambda version: version.tag)
+        newest, agreed = None, True
+        for version in self.answers.values():
+            if newest is None:
+                newest = version
+            elif version.tag != newest.tag:
+                newest, agreed = version if version.tag > newest.tag else newest, False
         if self.current.f == "write":
             self.chosen = Version(self.current.value, Tag(newest.tag.counter + 1, self.id, self.current.number))
             return self._enter("store")
         self.chosen = newest
-        agreed = all(version.tag == newest.tag for version in self.answers.values())
         if agreed or self.lacks("reads_do_not_write_back"):
             return self._over()  # a majority has it already: storing it there would change nothing
         self._enter("store")
 
     def on_stored(self, m: Stored, src: str) -> None:
         """A majority has it."""
-        if self.current is None or m.number != self.current.number or self.phase != "store":
+        if self.phase != "store" or self.current is None or m.number != self.current.number:
             return
         self.answers = {**self.answers, src: self.chosen}
         if len(self.answers) >= self.quorum:
@@ -113,11 +115,12 @@ class AbdReplica(Replica):
 
     def on_fetch(self, m: Fetch, src: str) -> None:
         """What it has."""
-        self.send(src, Fetched(m.number, m.key, self.held(m.key)))
+        number, key = m
+        self.send(src, Fetched(number, key, self.store.get(key, NOTHING)))
 
     def on_store(self, m: Store, src: str) -> None:
         """Keep it if it is newer; it leaves word when that is on the disk."""
-        if m.state.tag > self.held(m.key).tag:
+        if m.state.tag > self.store.get(m.key, NOTHING).tag:
             self.store = {**self.store, m.key: m.state}
             self.save("store")
         self.send(src, Stored(m.number, m.key))

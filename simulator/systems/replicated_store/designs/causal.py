@@ -8,10 +8,10 @@ D. Andersen, Don't Settle for Eventual, SOSP 2011. The dependencies of a write a
 from operator import ge
 from typing import Literal
 
-from simulator.engine.clock import ns_from_ms
+from simulator.engine.clock import MS, ns_from_ms
 from simulator.engine.words import N_
 from simulator.parts.options import Option, quantity
-from simulator.systems.replicated_store.client import Guest
+from simulator.systems.replicated_store.client import Guest, later
 from simulator.systems.replicated_store.designs import design
 from simulator.systems.replicated_store.messages import Answer, Request, Seen, Spread, Tag, Update, Version
 from simulator.systems.replicated_store.replica import Replica
@@ -46,10 +46,12 @@ class CausalReplica(Replica):
 
     led = False
     durable = ("store", "vector", "log", "lamport", "sessions")
+    __slots__ = ("place",)  # its own place in vector clocks
 
     def begin(self):
         """It has seen nothing."""
         super().begin()
+        self.place = self.roster["replica"].index(self.id)
         self.vector = (0,) * len(self.roster["replica"])
         self.log, self.lamport, self.sessions = (), 0, {}
         self.known, self.pending, self.requests, self.applied = {}, (), (), None
@@ -57,15 +59,12 @@ class CausalReplica(Replica):
     def on_start(self):
         """Exchange vector clocks from time to time."""
         super().on_start()
-        self.set_timer("gossip", ns_from_ms(self.options.replication.gossip_ms * self.uniform()))
-
-    @property
-    def place(self) -> int:
-        """Its own place in vector clocks."""
-        return self.roster["replica"].index(self.id)
+        self.set_timer("gossip", round(self.options.replication.gossip_ms * self.uniform() * MS))
 
     def on_request(self, m: Request, src: str) -> None:
         """Answer, once this replica has seen what the session has."""
+        if not self.requests and self._has(m.after):
+            return self._answer(m)
         self.requests = (*self.requests, m)
         self._serve()
 
@@ -74,11 +73,14 @@ class CausalReplica(Replica):
         if ready:
             self.requests = tuple(m for m in self.requests if m not in ready)
         for m in ready:
-            if m.f == "read":
-                version = self.held(m.key)
-                self.send(m.client, Answer(m.number, True, version.value, version.tag, None, self.vector))
-            elif m.number > self.sessions.get(m.client, -1):
-                self._write(m)
+            self._answer(m)
+
+    def _answer(self, m: Request) -> None:
+        if m.f == "read":
+            version = self.held(m.key)
+            self.send(m.client, Answer(m.number, True, version.value, version.tag, None, self.vector))
+        elif m.number > self.sessions.get(m.client, -1):
+            self._write(m)
 
     def _has(self, after: tuple | None) -> bool:
         return after is None or all(map(ge, self.vector, after))
@@ -94,28 +96,31 @@ class CausalReplica(Replica):
 
     def _apply(self, update: Update) -> None:
         """Show it; of two writes that know nothing of each other the one with the later Lamport clock stays."""
-        origin = update.origin
+        origin, number, key, version, _after = update
         vector = list(self.vector)
-        vector[origin] = max(vector[origin], update.number)
+        if number > vector[origin]:
+            vector[origin] = number
         self.vector, self.applied = tuple(vector), update
-        self.lamport = max(self.lamport, update.version.tag.counter)
-        if update.version.tag > self.held(update.key).tag:
-            self.store = {**self.store, update.key: update.version}
-        self.log = (*self.log, update)
+        if version.tag.counter > self.lamport:
+            self.lamport = version.tag.counter
+        if version.tag > self.held(key).tag:
+            self.store = {**self.store, key: version}
+        self.log += (update,)
 
     def on_spread(self, m: Spread, src: str) -> None:
         """Keep them until all that they depend on is here."""
-        fresh = tuple(update for update in m.updates if update.number > self.vector[update.origin] and update not in self.pending)
-        self.pending = (*self.pending, *fresh)
+        self.pending += tuple([update for update in m.updates if update.number > self.vector[update.origin] and update not in self.pending])
         applied = False
-        while update := next((update for update in self.pending if self._is_due(update)), None):
-            self.pending = tuple(one for one in self.pending if one != update and one.number > self.vector[one.origin])
+        while self.pending and (update := next(filter(self._is_due, self.pending), None)):
+            self.pending = tuple([one for one in self.pending if one != update and one.number > self.vector[one.origin]])
             self._apply(update)
             applied = True
         if applied:
-            self.pending = tuple(one for one in self.pending if one.number > self.vector[one.origin])
+            if self.pending:
+                self.pending = tuple([one for one in self.pending if one.number > self.vector[one.origin]])
             self.save(*self.durable)
-            self._serve()
+            if self.requests:
+                self._serve()
             if len(m.updates) == AT_ONCE:
                 self.send(src, Seen(self.vector))  # there is more
 
@@ -127,8 +132,8 @@ class CausalReplica(Replica):
         """Say what it has seen, and forget what everybody has."""
         self.broadcast(Seen(self.vector), self.peers)
         if len(self.known) == len(self.peers):
-            everywhere = tuple(min(column) for column in zip(self.vector, *self.known.values(), strict=True))
-            kept = tuple(update for update in self.log if update.number > everywhere[update.origin])
+            everywhere = [*map(min, zip(self.vector, *self.known.values()))]
+            kept = tuple([update for update in self.log if update.number > everywhere[update.origin]])
             if len(kept) < len(self.log):
                 self.log = kept
         self.set_timer("gossip", ns_from_ms(self.options.replication.gossip_ms))
@@ -136,7 +141,7 @@ class CausalReplica(Replica):
     def on_seen(self, m: Seen, src: str) -> None:
         """Send what the other lacks."""
         before = self.known.get(src, m.clock)
-        self.known = {**self.known, src: tuple(map(max, before, m.clock))}
+        self.known = {**self.known, src: later(before, m.clock)}
         lacking = tuple([update for update in self.log if update.number > m.clock[update.origin]])
         if lacking:
             self.send(src, Spread(lacking[:AT_ONCE]))

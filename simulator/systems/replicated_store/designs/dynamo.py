@@ -15,6 +15,7 @@ from simulator.engine.words import N_
 from simulator.parts.hashing import fingerprint
 from simulator.parts.options import Option, quantity
 from simulator.parts.quorum import always_meet
+from simulator.parts.records import without
 from simulator.parts.run_totals import run_totals
 from simulator.systems.replicated_store.client import Client
 from simulator.systems.replicated_store.designs import design
@@ -96,23 +97,20 @@ class Coordinator(Client):
     """
 
     durable = ("added",)
+    __slots__ = ("policy", "quorums")  # how versions are merged; how many answers end a read, and a write
 
     def begin(self):
         """Nothing is under way, and nothing known."""
         super().begin()
         self.asked, self.answers, self.writing, self.read = {}, {}, None, None
         self.contexts, self.added, self.repairs, self.mending, self._began_ns = {}, {}, 0, None, 0
-
-    @property
-    def policy(self):
-        """How versions are merged."""
-        return POLICIES[self.options.replication.conflicts]
+        design, fewer = self.options.replication, self.options.faulty == "quorum_is_not_one"
+        self.policy, self.quorums = POLICIES[design.conflicts], (max(1, design.r - fewer), max(1, design.w - fewer))
 
     @property
     def wanted(self) -> int:
         """How many answers end the operation."""
-        design = self.options.replication
-        return max(1, (design.r if self.current.f == "read" else design.w) - (self.options.faulty == "quorum_is_not_one"))
+        return self.quorums[self.current.f != "read"]
 
     def write_is_called(self) -> str:
         """A write, or an addition to a counter."""
@@ -146,10 +144,12 @@ class Coordinator(Client):
         return sorted(owners, key=lambda id: (replicas.index(id) - here) % len(replicas))[:self.wanted]
 
     def _send(self, replicas) -> None:
-        asked = self.current
+        number, f, key, _value = self.current
+        if f == "read":
+            return self.broadcast(Fetch(number, key), replicas)
+        to_owner = Store(number, key, self.writing)
         for id in replicas:
-            owner = self.asked[id] or None
-            self.send(id, Fetch(asked.number, asked.key) if asked.f == "read" else Store(asked.number, asked.key, self.writing, owner))
+            self.send(id, Store(number, key, self.writing, self.asked[id]) if self.asked[id] else to_owner)
 
     def on_patience_timeout(self) -> None:
         """Owners that do not answer: the next replicas in the key's order stand in for them."""
@@ -181,7 +181,8 @@ class Coordinator(Client):
                 self.lacks("quorum_is_not_one")
                 self._over()
         elif self.read is not None and m.number == self.read.number:
-            self._repair(self.read._replace(answers={**self.read.answers, src: m.state}))
+            number, key, asked, answers, began_ns = self.read
+            self._repair(Read(number, key, asked, {**answers, src: m.state}, began_ns))
 
     def _over(self) -> None:
         self.cancel_timer("patience")
@@ -227,11 +228,13 @@ class DynamoReplica(Replica):
 
     led = False
     durable = ("store", "hints")
+    __slots__ = ("policy",)  # how versions are merged
 
     def begin(self):
         """It has nothing."""
         super().begin()
         self.hints, self.mended, self.given, self._turn, self._trees = {}, 0, 0, 0, {}
+        self.policy = POLICIES[self.options.replication.conflicts]
 
     def on_start(self):
         """Compare trees with the others, one after the other, and hand over hints."""
@@ -245,11 +248,6 @@ class DynamoReplica(Replica):
         if design.handoff_ms is not None and self.hints:
             self.set_timer("handoff", ns_from_ms(design.handoff_ms))
 
-    @property
-    def policy(self):
-        """How versions are merged."""
-        return POLICIES[self.options.replication.conflicts]
-
     def held(self, key: str):
         """Everything that it has of the key, hints included."""
         state = self.store.get(key, self.policy.empty)
@@ -261,8 +259,8 @@ class DynamoReplica(Replica):
     @staticmethod
     def keeps(holds: dict, key: str, tag) -> bool:
         """Also as a hint."""
-        hints = [state for (_owner, hinted), state in holds.get("hints", {}).items() if hinted == key]
-        return Replica.keeps(holds, key, tag) or any(state.tag >= tag for state in hints)
+        return Replica.keeps(holds, key, tag) or any(state.tag >= tag for (_owner, hinted), state in holds.get("hints", {}).items()
+                                                     if hinted == key)
 
     def on_fetch(self, m: Fetch, src: str) -> None:
         """What it has."""
@@ -314,7 +312,7 @@ class DynamoReplica(Replica):
             run_totals(self.cluster)["given"] += 1
 
     def _forget(self, owner: str, key: str) -> None:
-        self.hints = {place: state for place, state in self.hints.items() if place != (owner, key)}
+        self.hints = without(self.hints, (owner, key))
         self.save("hints")
 
     # Anti-entropy
