@@ -31,8 +31,8 @@ class Log(Generic[Entry]):
 
     def part(self, first: int, end: int) -> "Log[Entry]":
         """The entries from index `first` up to `end`, as a log."""
-        first, end = min(first, self.size), min(end, self.size)
-        return _view(self.items, self.start + first, max(0, end - first))
+        first, end = first if first < self.size else self.size, end if end < self.size else self.size
+        return _view(self.items, self.start + first, end - first if end > first else 0)
 
     def begins_with(self, other: "Log[Entry]") -> bool:
         """Whether `other` is a prefix of this log."""

@@ -90,7 +90,7 @@ class Link:
     -> (the last columns of a row in flight, the handler).
     """
 
-    __slots__ = ("busy_ns", "cut", "delay", "duplicate", "extra_ns", "fifo", "kinds", "last_ns", "loss", "network",
+    __slots__ = ("_size", "_wire_ns", "busy_ns", "cut", "delay", "duplicate", "extra_ns", "fifo", "kinds", "last_ns", "loss", "network",
                  "node", "random", "sender", "special", "ways")
 
     def __init__(self, sender, node, network: Network, seed: int, cut: bool):
@@ -101,7 +101,7 @@ class Link:
         self.delay = constant(0) if sender is node else network.delay
         self.random = dice(seed, f"link/{sender.id}->{node.id}").random
         self.cut = cut
-        self.extra_ns = self.busy_ns = self.last_ns = 0
+        self.extra_ns = self.busy_ns = self.last_ns = self._size = self._wire_ns = 0
         itself = sender is node
         self.loss = 0.0 if itself else network.loss
         self.duplicate = 0.0 if itself else network.duplicate
@@ -116,7 +116,7 @@ class Link:
 
     def throttle(self, bandwidth: float) -> None:
         """What leaves from now on has so many bytes a second."""
-        self.network = replace(self.network, bandwidth=bandwidth)
+        self.network, self._size, self._wire_ns = replace(self.network, bandwidth=bandwidth), 0, 0
         self.judge()
 
     def judge(self) -> None:
@@ -134,17 +134,21 @@ class Link:
 
     def arrival_ns(self, leaves_ns: int, message: type | None = None, m=None) -> int:
         """When message `m` of this class that leaves at `leaves_ns` arrives, all options considered."""
-        network = self.network
+        network, delay = self.network, self.delay
         if network.bandwidth and self.sender is not self.node:
-            size = network.size if network.sized is None else network.sized(m)
-            leaves_ns = (leaves_ns if leaves_ns > self.busy_ns else self.busy_ns) + round(size * S / network.bandwidth)
+            sized = network.sized
+            size = network.size if sized is None else sized(m)
+            if size != self._size:  # usually that of the message before
+                self._size, self._wire_ns = size, round(size * S / network.bandwidth)
+            leaves_ns = (leaves_ns if leaves_ns > self.busy_ns else self.busy_ns) + self._wire_ns
             if leaves_ns > BUSY_AT_MOST_NS:
                 leaves_ns = BUSY_AT_MOST_NS
             self.busy_ns = leaves_ns
-        delay = self.delay
         if network.legs and self.sender is not self.node:
             delay = network.legs.get(message, delay)
-        arrives = leaves_ns + delay(self.random) + self.extra_ns
+        arrives = leaves_ns + delay(self.random)
+        if self.extra_ns:
+            arrives += self.extra_ns
         if network.reorder and self.random() < network.reorder:
             return arrives + int(network.reorder_ns * self.random())
         if self.fifo:

@@ -126,7 +126,7 @@ class Recording:
         cluster = self._cluster
         cluster.settle()
         cluster.telling.trace.take()
-        cluster.telling.display.take()
+        cluster.telling.display.skip()
         fates = cluster.rows[(self._first - cluster.base) * SIZE + FATE::SIZE]
         self._carried = [number for number in self._carried if cluster.fate(number) in (IN_FLIGHT, WAITING)] + [
             self._first + found.start() for found in UNSETTLED.finditer(fates)]

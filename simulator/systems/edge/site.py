@@ -7,6 +7,7 @@ from simulator.engine.clock import ns_from_s
 from simulator.engine.heartbeat_elision import round_trip
 from simulator.engine.words import N_
 from simulator.engine.world import node_as
+from simulator.parts.records import replaced
 from simulator.systems.edge import placement, register
 from simulator.systems.edge.device import Device
 from simulator.systems.edge.endpoint import REGION, MqttEndpoint
@@ -130,7 +131,7 @@ class Site(MqttEndpoint):
 
     def _forward(self, message: Message) -> None:
         if message.qos > self.options.sites.qos:
-            message = message._replace(qos=self.options.sites.qos)
+            message = replaced(message, {"qos": self.options.sites.qos})
         if not self.bridge.held_bytes:
             self.filling_ns = self.cluster.now_ns
         delivery.publish(self, self.bridge, message, message.qos)

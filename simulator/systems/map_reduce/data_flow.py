@@ -10,23 +10,26 @@
 | failure/ATTEMPT/SPLIT | the worker from which a reduce attempt has failed to fetch a partition |
 | reduce/ATTEMPT | the map tasks fetched so far, and the values of the most frequent keys |
 | output/FILE | the first records of an output file; see output.py |
+
+Most values are logged as functions, so a run whose segments nobody builds does not compute them.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from functools import partial
 from heapq import nsmallest
 from math import inf
 from typing import TYPE_CHECKING
 
 from simulator.engine.cluster import Cluster
-from simulator.engine.display_log import Value
+from simulator.engine.display_log import Source, Value
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.jobs import Pair
 from simulator.systems.map_reduce.messages import Fetch
 from simulator.systems.map_reduce.output import describe, short_key, short_value, weight
-from simulator.systems.map_reduce.plan import Partition, plan
+from simulator.systems.map_reduce.plan import Partition, Plan, plan
 from simulator.systems.map_reduce.task_attempt import PartitionKey, TaskAttempt
 
 if TYPE_CHECKING:
@@ -74,13 +77,11 @@ def begin_job(cluster: Cluster[Config], job: int) -> None:
         return
     if cluster.ghost.get("sampled_job") == job:
         return
-    cluster.ghost["sampled_job"], cluster.ghost["key_samples"] = job, {}
+    cluster.ghost["sampled_job"], cluster.ghost["key_samples"], cluster.ghost["shown_fetches"] = job, {}, {}
     cluster.telling.display.clear(cluster.now_ns)
     _put(cluster, "job", {"job": config.job, "combiner": config.combiner, "splits": config.splits, "reducers": config.reducers})
     for split in range(config.splits):
-        records = plan(cluster).records(split)
-        text = short_key(" ".join(record.text for record in records[:SAMPLED_RECORDS]))
-        _put(cluster, f"input/{split}", {"text": text, "records": len(records)})
+        _put(cluster, f"input/{split}", partial(_input_sample, plan(cluster), split))
 
 
 def record_map(worker: Worker, attempt: TaskAttempt) -> None:
@@ -92,11 +93,7 @@ def record_map(worker: Worker, attempt: TaskAttempt) -> None:
         _put(worker.cluster, f"crash/{attempt.number}", {"record": attempt.crash, "text": short_key(text)})
         return
     partitions = attempt.mapped.partitions or ()
-    groups = KeySample(worker.options, _first_keys(worker, attempt.number)).add(pair for partition in partitions for pair in partition)
-    reducers = {key: part for part, partition in enumerate(partitions) for key, _value in partition}
-    _put(worker.cluster, f"map/{attempt.number}", {
-        "sizes": [len(partition) for partition in partitions], "keys": len(groups.values),
-        "groups": [{**group, "reducer": reducers[key]} for key, group in zip(groups.top, groups.groups(), strict=True)]})
+    _put(worker.cluster, f"map/{attempt.number}", partial(_map_sample, plan(worker.cluster), attempt.number, partitions))
 
 
 def record_transfer(worker: Worker, request: Fetch, from_ns: int, until_ns: int) -> None:
@@ -105,14 +102,14 @@ def record_transfer(worker: Worker, request: Fetch, from_ns: int, until_ns: int)
         stored = worker.stored_output(split)
         partition: Partition = stored.partitions[request.part] if stored is not None and stored.partitions is not None else ()
         if partition:
-            _put(worker.cluster, f"fetch/{request.attempt}/{split}", {
-                "source": worker.id, "from_ns": from_ns, "until_ns": until_ns, **KeySample(worker.options).add(partition).groups()[0]})
+            transfer = {"source": worker.id, "from_ns": from_ns, "until_ns": until_ns}
+            _put_until_fetched(worker, "fetch", request.attempt, split, partial(_transfer_sample, worker.options, transfer, partition))
 
 
 def record_fetch_failure(worker: Worker, attempt: TaskAttempt, splits: Iterable[int]) -> None:
     """Record that a reduce attempt has failed to fetch these partitions. The failure is shown until they arrive."""
     for split in splits if _is_sampled(worker) else ():
-        _put(worker.cluster, f"failure/{attempt.id}/{split}", {"source": attempt.shuffle.locations[split].worker})
+        _put_until_fetched(worker, "failure", attempt.id, split, {"source": attempt.shuffle.locations[split].worker})
 
 
 def record_fetched(worker: Worker, attempt: TaskAttempt) -> None:
@@ -120,29 +117,58 @@ def record_fetched(worker: Worker, attempt: TaskAttempt) -> None:
     if not _is_sampled(worker):
         return
     samples: dict[str, KeySample] = worker.cluster.ghost["key_samples"]
-    sample, shuffle = samples.setdefault(attempt.id, KeySample(worker.options)), attempt.shuffle
-    for source, partition in shuffle.partitions.items():
-        if source not in sample.added:
-            sample.add(partition).added[source] = None
-    splits = [split for split in range(worker.options.splits) if shuffle.fetched >> split & 1]
-    for split in splits:
-        for kind in ("fetch", "failure"):
-            _put(worker.cluster, f"{kind}/{attempt.id}/{split}", None)
-    _put(worker.cluster, f"reduce/{attempt.id}", {
-        "splits": splits, "records": sum(map(len, shuffle.partitions.values())), "keys": len(sample.values), "groups": sample.groups()})
+    if attempt.id not in samples:
+        samples[attempt.id] = KeySample(worker.options)
+    shown: dict[int, None] = worker.cluster.ghost["shown_fetches"].get(attempt.id, {})
+    shuffle = attempt.shuffle
+    for split in sorted(shown):
+        if shuffle.fetched >> split & 1:
+            del shown[split]
+            for kind in ("fetch", "failure"):
+                _put(worker.cluster, f"{kind}/{attempt.id}/{split}", None)
+    _put(worker.cluster, f"reduce/{attempt.id}", partial(_reduce_sample, samples[attempt.id], shuffle.partitions.copy(), shuffle.fetched))
 
 
 def record_output(cluster: Cluster[Config], part: int, pairs: tuple[Pair, ...]) -> None:
     """Sample an output file."""
     if "sampled_job" in cluster.ghost:
-        _put(cluster, f"output/{part}", describe(plan(cluster), {part: pairs}, SAMPLED_KEYS))
+        _put(cluster, f"output/{part}", partial(describe, plan(cluster), {part: pairs}, SAMPLED_KEYS))
 
 
-def _first_keys(worker: Worker, split: int) -> dict[str, int]:
+def _input_sample(job_plan: Plan, split: int) -> Value:
+    records = job_plan.records(split)
+    return {"text": short_key(" ".join(record.text for record in records[:SAMPLED_RECORDS])), "records": len(records)}
+
+
+def _map_sample(job_plan: Plan, split: int, partitions: tuple[Partition, ...]) -> Value:
+    groups = KeySample(job_plan.config, _first_keys(job_plan, split)).add(pair for partition in partitions for pair in partition)
+    reducers = {key: part for part, partition in enumerate(partitions) for key, _value in partition}
+    return {"sizes": [len(partition) for partition in partitions], "keys": len(groups.values),
+            "groups": [{**group, "reducer": reducers[key]} for key, group in zip(groups.top, groups.groups(), strict=True)]}
+
+
+def _transfer_sample(config: Config, transfer: Value, partition: Partition) -> Value:
+    return {**transfer, **KeySample(config).add(partition).groups()[0]}
+
+
+def _reduce_sample(sample: KeySample, partitions: dict[PartitionKey, Partition], fetched: int) -> Value:
+    """The calls for one attempt share `sample`. They come in order of time, so it only has to grow."""
+    for source, partition in partitions.items():
+        if source not in sample.added:
+            sample.add(partition).added[source] = None
+    return {"splits": [split for split in range(sample.config.splits) if fetched >> split & 1],
+            "records": sum(map(len, partitions.values())), "keys": len(sample.values), "groups": sample.groups()}
+
+
+def _first_keys(job_plan: Plan, split: int) -> dict[str, int]:
     """The keys at the start of a split, numbered in order, so that a reader can find them in its text."""
-    job_plan = plan(worker.cluster)
-    keys = (key for record in job_plan.records(split)[:SAMPLED_RECORDS] for key, _value in job_plan.job.map(record, worker.options.key))
+    keys = (key for record in job_plan.records(split)[:SAMPLED_RECORDS] for key, _value in job_plan.job.map(record, job_plan.config.key))
     return {key: nth for nth, key in enumerate(dict.fromkeys(keys))}
+
+
+def _put_until_fetched(worker: Worker, kind: str, attempt: str, split: int, value: Source) -> None:
+    worker.cluster.ghost["shown_fetches"].setdefault(attempt, {})[split] = None
+    _put(worker.cluster, f"{kind}/{attempt}/{split}", value)
 
 
 def _is_sampled(worker: Worker) -> bool:
@@ -150,5 +176,5 @@ def _is_sampled(worker: Worker) -> bool:
     return worker.cluster.ghost.get("sampled_job") == worker.job
 
 
-def _put(cluster: Cluster[Config], key: str, value: Value | None) -> None:
+def _put(cluster: Cluster[Config], key: str, value: Source | None) -> None:
     cluster.telling.display.put(cluster.now_ns, key, value)

@@ -6,7 +6,6 @@ Each job is written as a user would write it. MapReduce guarantees that the clus
 import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Sequence
-from itertools import groupby
 from operator import itemgetter
 from typing import Any, Generic, NamedTuple, TypeVar
 
@@ -16,6 +15,7 @@ Pair = tuple[str, object]
 """A key and a value."""
 Value = TypeVar("Value")
 """The type of a job's intermediate values."""
+WORD = re.compile(r"\w+(?:'\w+)*")
 FIRST = itemgetter(0)
 
 
@@ -39,7 +39,7 @@ class Job(NamedTuple, Generic[Value]):
 
 def words(text: str) -> list[str]:
     """The words of a line, in lower case."""
-    return re.findall(r"\w+(?:'\w+)*", text.lower())
+    return WORD.findall(text.lower())
 
 
 def line_numbers(values: Iterable[tuple[int, ...]]) -> tuple[int, ...]:
@@ -80,7 +80,13 @@ def combine_without_count(values: list[tuple[float, int]]) -> tuple[float, int]:
 
 def by_key(pairs: Iterable[tuple[str, Value]]) -> list[tuple[str, list[Value]]]:
     """Group values by key. Keys are sorted; values keep their order."""
-    return [(key, [value for _key, value in group]) for key, group in groupby(sorted(pairs, key=FIRST), key=FIRST)]
+    groups: dict[str, list[Value]] = {}
+    for key, value in pairs:
+        if key in groups:
+            groups[key].append(value)
+        else:
+            groups[key] = [value]
+    return sorted(groups.items(), key=FIRST)
 
 
 class Partitioner(NamedTuple):

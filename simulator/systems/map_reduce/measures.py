@@ -46,7 +46,7 @@ def record_map(worker: Worker, split: int, mapped: MapResult, skipped: int) -> N
 def record_map_start(worker: Worker, split: int) -> None:
     """Record the start of a map attempt on a worker. The master's count would include assignments to dead workers."""
     ghost = worker.cluster.ghost
-    starts: Counter[str] = ghost.setdefault("map_starts", Counter())
+    starts: Counter[str] = ghost.get("map_starts") or ghost.setdefault("map_starts", Counter())
     starts["all"] += 1
     starts["local"] += worker.number in plan(worker.cluster).holders[split]
     starts["again"] += ghost.get("to_redo", {}).pop(split, False)

@@ -45,11 +45,11 @@ def short_value(value: object) -> object:
 def checked(job_plan: Plan, part: int, pairs: Iterable[Pair]) -> list[OutputRecord]:
     """The records of an output file, and those that it lacks."""
     expected, seen = dict(job_plan.result[part]), set[str]()
-    records = []
+    records: list[OutputRecord] = []
     for key, value in pairs:
         error = "duplicate" if key in seen else "unexpected" if key not in expected else "wrong" if value != expected[key] else ""
         seen.add(key)
-        records.append(OutputRecord(key=key, value=value, file=part, error=error, expected=expected[key] if error == "wrong" else None))
+        records.append({"key": key, "value": value, "file": part, "error": error, "expected": expected[key] if error == "wrong" else None})
     return records + [OutputRecord(key=key, value=None, file=part, error="missing", expected=value)
                       for key, value in expected.items() if key not in seen]
 

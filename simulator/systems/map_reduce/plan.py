@@ -5,9 +5,9 @@ It depends only on the config and the seed, so all lanes of a comparison run the
 
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Iterable, Mapping
-from functools import cached_property
-from itertools import accumulate
+from collections.abc import Callable, Iterable, Mapping
+from functools import cached_property, lru_cache
+from itertools import accumulate, chain
 from typing import NamedTuple
 
 from simulator.engine.chance import Stream, dice, exp, key, log, uniform
@@ -17,6 +17,8 @@ from simulator.parts.replicas import Topology, choose
 from simulator.systems.map_reduce.config import Config, DrawnKeys, OwnText
 from simulator.systems.map_reduce.jobs import JOBS, Pair, Partitioner, Record, by_key, combine_without_count, run_sequentially, split_points
 from simulator.systems.map_reduce.texts import GETTYSBURG
+
+CACHED_RECORDS = 50_000
 
 Partition = tuple[Pair, ...]
 """A map task's output for one reducer, sorted by key."""
@@ -36,7 +38,10 @@ class Plan:
 
     def __init__(self, config: Config, seed: int):
         self.config, self.seed = config, seed
-        self.job = JOBS[config.job]
+        job = JOBS[config.job]
+        # The tasks, the expected result and the key frequencies all need the same records and pairs.
+        self.job = job._replace(map=lru_cache(CACHED_RECORDS)(job.map))
+        self._drawn: dict[int, list[Record]] = {}
         self.has_records = config.input.name != "sizes"
         self.holders = self._place_splits()
 
@@ -75,8 +80,13 @@ class Plan:
         if not isinstance(self.config.input, DrawnKeys):
             count, splits = len(self.lines), self.config.splits
             return self.lines[split * count // splits:(split + 1) * count // splits]
-        stream, count, last = key(self.seed, f"input/{split}"), self.config.input.records, self.config.input.keys - 1
-        return [Record(split * count + nth + 1, str(min(last, bisect_left(self._cdf, uniform(stream, nth))) + 1)) for nth in range(count)]
+        if split in self._drawn:
+            return self._drawn[split]
+        stream, count, last, cdf = key(self.seed, f"input/{split}"), self.config.input.records, self.config.input.keys - 1, self._cdf
+        records = [Record(split * count + nth + 1, str(bisect_left(cdf, uniform(stream, nth), 0, last) + 1)) for nth in range(count)]
+        if count * self.config.splits <= CACHED_RECORDS:
+            self._drawn[split] = records
+        return records
 
     def all_records(self) -> Iterable[Record]:
         """The records of all splits, except the bad record on which the map function always crashes."""
@@ -91,6 +101,10 @@ class Plan:
         if self.config.job != "sort" or not self.has_records:
             return Partitioner(self.config.reducers)
         return Partitioner(self.config.reducers, split_points([record.text for record in self.all_records()], self.config.reducers))
+
+    @cached_property
+    def _reducer_of(self) -> Callable[[str], int]:
+        return lru_cache(CACHED_RECORDS)(self.partitioner.of)
 
     @cached_property
     def weights(self) -> Mapping[str, float]:
@@ -121,7 +135,7 @@ class Plan:
         if not total:
             return [1 / self.config.reducers] * self.config.reducers
         for word, weight in self.weights.items():
-            loads[self.partitioner.of(word)] += weight / total
+            loads[self._reducer_of(word)] += weight / total
         return loads
 
     @cached_property
@@ -129,7 +143,7 @@ class Plan:
         """The expected content of each output file: the sequential result, by reducer."""
         parts: list[list[Pair]] = [[] for _part in range(self.config.reducers)]
         for pair in run_sequentially(self.job, self.all_records(), self.config.key) if self.has_records else ():
-            parts[self.partitioner.of(pair[0])].append(pair)
+            parts[self._reducer_of(pair[0])].append(pair)
         return [tuple(pairs) for pairs in parts]
 
     # Tasks
@@ -153,17 +167,17 @@ class Plan:
         pairs = [pair for record in self.records(split) if record.number not in skipped for pair in self.job.map(record, config.key)]
         found: list[list[Pair]] = [[] for _part in range(config.reducers)]
         for word, values in by_key(pairs):
-            part = found[self.partitioner.of(word if self.partitioner.cuts else salt + word)]
+            part = found[self._reducer_of(salt + word if salt and not self.partitioner.cuts else word)]
             if config.combiner:
                 part.append((word, combine_without_count(values) if averages else self.job.combine(values)))
             else:
-                part.extend((word, value) for value in values)
+                part += [(word, value) for value in values]
         records = sum(map(len, found))
         return MapResult(tuple(map(tuple, found)), mb * records / len(pairs) if pairs else 0.0, len(pairs), records)
 
     def run_reduce(self, partitions: Iterable[Partition]) -> tuple[Pair, ...]:
         """Merge partitions and run the reduce function on each key in order."""
-        return tuple((word, self.job.reduce(values)) for word, values in by_key(pair for partition in partitions for pair in partition))
+        return tuple([(word, self.job.reduce(values)) for word, values in by_key(chain.from_iterable(partitions))])
 
 
 def plan(world: World[Config]) -> Plan:

@@ -66,10 +66,12 @@ def reschedule(worker: Worker) -> None:
 
 def fetch_response(worker: Worker, m: Fetch) -> Pieces:
     """The response to a fetch: the requested partitions that this worker stores, and the map tasks whose output is missing."""
-    found, mb = [], 0.0
+    found, missing, mb = [], [], 0.0
     for number in m.maps:
         stored = worker.stored_output(number)
-        if stored is not None:
+        if stored is None:
+            missing.append(number)
+        else:
             found.append((number, stored.output.attempt, stored.partitions[m.part] if stored.partitions is not None else ()))
             mb += partition_mb(worker.cluster, stored, m.part)
-    return Pieces(m.attempt, tuple(found), mb, tuple(number for number in m.maps if worker.stored_output(number) is None))
+    return Pieces(m.attempt, tuple(found), mb, tuple(missing))

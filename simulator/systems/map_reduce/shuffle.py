@@ -113,7 +113,7 @@ def on_partitions(worker: Worker, attempt: TaskAttempt, m: Pieces, src: str) -> 
             shuffle.partitions[(number, map_attempt) if duplicate else number] = pairs
         mark_fetched(attempt, 1 << number)
     count_shuffled(worker, attempt, m.mb)
-    missing = tuple(number for number in m.missing if not has_fetched(attempt, number))
+    missing = m.missing and tuple(number for number in m.missing if not has_fetched(attempt, number))
     if missing and pending is not None:
         await_fetch(worker, attempt, src, PendingFetch(missing, worker.cluster.now_ns, failed=True))
         report_failures(worker, attempt, missing)

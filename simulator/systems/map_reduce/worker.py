@@ -117,8 +117,8 @@ class Worker(Node[Config]):
 
     def heartbeat(self) -> Heartbeat:
         """A heartbeat that lists the running and completed attempts."""
-        running = tuple(attempt.progress() for attempt in self.attempts.values())
-        return Heartbeat(self.epoch, self.born_ns, running, tuple(held.output for held in self._held.values()), self._committed)
+        running = tuple([attempt.progress() for attempt in self.attempts.values()])
+        return Heartbeat(self.epoch, self.born_ns, running, tuple([held.output for held in self._held.values()]), self._committed)
 
     def on_heartbeat_timeout(self) -> None:
         """Send a heartbeat and repeat pending requests, or suspend them if they carry no news."""

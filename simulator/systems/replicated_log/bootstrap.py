@@ -41,6 +41,7 @@ def group_id(number: int) -> str:
     return f"group-{number}"
 
 
+@lru_cache(maxsize=4096)
 def partition_for(topic: str, id: str) -> str:
     """The partition of an internal topic that stores `id`, by Java's String.hashCode."""
     hashed = 0

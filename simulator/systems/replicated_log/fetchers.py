@@ -49,7 +49,8 @@ def send_fetch(node: Reader, fetcher: Fetcher, position_of: Callable[[Reader, st
     names = fetcher.partitions if fetcher.full else fetcher.changed
     wanted = tuple([position_of(node, name) for name in names if name not in fetcher.delayed])
     after = fetcher.number
-    fetcher.number, fetcher.sent_ns, fetcher.in_flight = max(fetcher.number + 1, node.cluster.event), node.cluster.now_ns, True
+    cluster = node.cluster
+    fetcher.number, fetcher.sent_ns, fetcher.in_flight = cluster.event if cluster.event > after else after + 1, cluster.now_ns, True
     node.send(fetcher.leader, Fetch(fetcher.number, after, follower, fetcher.full, wanted))
     fetcher.full, fetcher.changed = False, {}
     if not fetcher.timer_set and (fetcher.delayed or not can_suspend(node, fetcher.leader)):

@@ -1,6 +1,8 @@
 """Invariants and coverage checks of the replicated log. Each one examines only the state that has changed."""
 
 
+from itertools import islice
+
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.engine.world import World, node_as
@@ -92,7 +94,7 @@ def committed_records_are_kept(world: World[Config]) -> Breach | None:
 
 def _differs(replica: Replica, known: list[Batch]) -> Batch | None:
     """The last committed batch below the replica's high watermark, if the replica does not have it."""
-    for batch in reversed(known[-LOOKBACK:]):
+    for batch in islice(reversed(known), LOOKBACK):
         if batch.base + batch.records <= replica.high_watermark:
             return None if has(replica, batch) else batch
     return None
@@ -136,7 +138,11 @@ def stored_once(world: World[Config]) -> Breach | None:
         return None
     for replica, batch in node.last_append[1]:
         nth = index_of(replica.log, batch.base)
-        before = next((earlier for earlier in reversed(replica.log[max(0, nth - LOOKBACK):nth]) if earlier.writer == batch.writer), None)
+        log, before = replica.log, None
+        for place in range(nth - 1, nth - 1 - LOOKBACK if nth > LOOKBACK else -1, -1):
+            if log.items[log.start + place].writer == batch.writer:
+                before = log.items[log.start + place]
+                break
         if before is not None and before.first + before.records > batch.first:
             return Breach(N_("{node} appended {batch} to {partition} after {before}."), node=world.node.id, batch=batch_name(batch),
                           partition=replica.partition, before=batch_name(before))

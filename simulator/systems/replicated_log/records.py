@@ -2,7 +2,7 @@
 
 from bisect import bisect_right
 from collections.abc import Sequence
-from functools import partial
+from operator import itemgetter
 from typing import NamedTuple, cast
 
 from simulator.engine.log import Log
@@ -13,8 +13,8 @@ COMMIT, ABORT, TRANSACTIONAL = "commit", "abort", "transactional"
 """Batch kinds: the two transaction markers, and transactional records, which count only if their transaction commits."""
 RETAINED_BATCHES = 5
 """The number of batches per producer that a partition keeps for deduplication, and so the producer's in-flight window."""
-LINEAR_SCAN = 8
-"""The number of batches at the log's end that are scanned linearly: most readers are there."""
+
+_base = itemgetter(0)
 
 
 class Batch(NamedTuple):
@@ -60,19 +60,18 @@ def is_aborted(ended: Sequence[CompletedTxn], batch: Batch) -> bool:
     return False
 
 
-_new_batch = partial(tuple.__new__, Batch)
-"""Builds a Batch from all its fields in half the time of the constructor."""
-
-
 def with_offset(batch: Batch, base: int, epoch: int) -> Batch:
     """The batch with the base offset and leader epoch that the leader assigns."""
-    return _new_batch((base, epoch, *batch[2:]))
+    return tuple.__new__(Batch, (base, epoch, *batch[2:]))  # half the time of the constructor
 
 
 def batch_name(batch: Batch) -> str:
     """The batch's name in histories: its producer and its record numbers, such as 0.17-26."""
-    last = f"-{batch.first + batch.records - 1}" if batch.records > 1 else ""
-    return f"{batch.writer}.{batch.first}{last}"
+    return _name(batch.writer, batch.first, batch.records)
+
+
+def _name(writer: int, first: int, records: int) -> str:
+    return f"{writer}.{first}-{first + records - 1}" if records > 1 else f"{writer}.{first}"
 
 
 def first_numbers(batch: Batch) -> tuple[int, ...]:
@@ -86,11 +85,13 @@ def original_names(batch: Batch) -> list[str]:
         return [batch_name(batch)]
     firsts = first_numbers(batch)
     ends = (*firsts[1:], batch.first + batch.records)
-    return [batch_name(batch._replace(first=first, records=end - first)) for first, end in zip(firsts, ends, strict=True)]
+    return [_name(batch.writer, first, end - first) for first, end in zip(firsts, ends, strict=True)]
 
 
 def original_batches(batch: Batch) -> tuple[tuple[int, str], ...]:
     """(offset, name) of each original batch that was merged into this one."""
+    if not batch.value:
+        return ((batch.base, batch_name(batch)),)
     firsts = first_numbers(batch)
     return tuple([(batch.base + first - batch.first, part) for first, part in zip(firsts, original_names(batch), strict=True)])
 
@@ -106,23 +107,21 @@ def contains(log: Log, offset: int, name: str) -> bool:
 
 def index_of(log: Log, offset: int) -> int:
     """The index of the first batch with a record at or after `offset`; len(log) if there is none."""
-    size = len(log)
-    for nth in range(size - 1, max(-1, size - 1 - LINEAR_SCAN), -1):
-        batch = log[nth]
-        if batch.base <= offset:
-            return nth if offset < batch.base + batch.records else nth + 1
-    if size <= LINEAR_SCAN:
+    items, start = log.items, log.start
+    place = start + log.size - 1
+    if place >= start and items[place].base > offset:  # most readers are at the last batch
+        place = bisect_right(items, offset, start, place, key=_base) - 1
+    if place < start:
         return 0
-    nth = max(0, bisect_right(log, offset, hi=size - LINEAR_SCAN, key=lambda batch: batch.base) - 1)
-    return nth if offset < log[nth].base + log[nth].records else nth + 1
+    return place - start if offset < items[place].base + items[place].records else place - start + 1
 
 
 def read_range(log: Log, offset: int, until: int, most: int) -> tuple[Batch, ...]:
     """The batches from `offset` that end at or before `until`: up to `most` records, but at least one batch."""
     found: list[Batch] = []
     records = 0
-    for nth in range(index_of(log, offset), len(log)):
-        batch = log[nth]
+    for place in range(log.start + index_of(log, offset), log.start + log.size):
+        batch = log.items[place]
         records += batch.records
         if batch.base + batch.records > until or (found and records > most):
             break
@@ -171,4 +170,4 @@ def truncation_offset(epochs: Epochs, end: int, diverging: tuple[int, int]) -> i
 
 def last_epoch(log: Log) -> int:
     """The epoch of the last record; -1 for an empty log."""
-    return log[-1].epoch if log else -1
+    return log.items[log.start + log.size - 1].epoch if log.size else -1

@@ -4,7 +4,7 @@ They know what no node knows: every write that was acknowledged and everything t
 order the versions of a key. Values are unique, so a value says who wrote it.
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -48,7 +48,7 @@ class Past:
         self.owners: dict[str, list] = {}
         self.leaders: dict[int, str] = {}
         self.epoch = (0, -1)  # the newest that has answered, and when it first had
-        self.counts, self.added, self.lost = Counter(), Counter(), set()
+        self.counts, self.added, self.lost = defaultdict(int), Counter(), set()
         self.ordered = options.replication.name != "transactions" and getattr(options.replication, "conflicts", "lww") == "lww"
         self.siblings = getattr(options.replication, "conflicts", "") == "siblings"
         self.ages: list[tuple[int, int]] = []

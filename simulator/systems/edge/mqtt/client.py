@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from simulator.engine.clock import ns_from_s
+from simulator.engine.clock import S, ns_from_s
 from simulator.systems.edge.messages import Connack, Connect, Disconnect, Pingreq, Reset, Subscribe
 from simulator.systems.edge.mqtt import delivery, elision
 from simulator.systems.edge.mqtt.session import Session, begin_connection, transmit
@@ -18,7 +18,7 @@ MAX_DOUBLINGS = 30
 def schedule_connect(node: MqttEndpoint, session: Session, after_s: float = 0.0) -> None:
     """Schedule the first connection attempt, with jitter so that clients do not all connect at once."""
     session.attempts = 0
-    node.set_timer("connect", ns_from_s(after_s + node.options.reconnect.first_within_s * node.uniform()), session.client)
+    node.set_timer("connect", round((after_s + node.options.reconnect.first_within_s * node.uniform()) * S), session.client)
 
 
 def connect(node: MqttEndpoint, session: Session) -> None:
@@ -34,7 +34,7 @@ def abandon_attempt(node: MqttEndpoint, session: Session) -> None:
     options = node.options.reconnect
     session.connection, session.subscribed = 0, False
     pause_s = min(options.longest_pause_s, options.pause_s * 2 ** min(session.attempts - 1, MAX_DOUBLINGS))
-    node.set_timer("connect", ns_from_s(pause_s * node.uniform()), session.client)
+    node.set_timer("connect", round(pause_s * node.uniform() * S), session.client)
 
 
 def on_connack(node: MqttEndpoint, session: Session, m: Connack) -> None:

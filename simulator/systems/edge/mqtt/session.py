@@ -87,7 +87,8 @@ def transmit(node: MqttEndpoint, session: Session, kind: type[Sequenced], fields
         session.pings.advance(node.cluster.now_ns)
     session.last_sent += 1
     session.sent_ns = node.cluster.now_ns
-    node.send(session.peer, tuple.__new__(kind, (session.client, session.connection, session.last_sent, *fields)))
+    header = session.client, session.connection, session.last_sent
+    node.send(session.peer, tuple.__new__(kind, header + fields))
 
 
 def begin_connection(node: MqttEndpoint, session: Session, connection: int) -> None:

@@ -112,7 +112,7 @@ def _apply_partition_data(broker: BrokerState, fetcher: Fetcher, fetched: Partit
         advance_log_start(broker, replica, fetched.start)
         store(broker, replica, fetched.batches)
         fetcher.changed[fetched.partition] = None
-    mark = min(fetched.high_watermark, replica.end)
+    mark = fetched.high_watermark if fetched.high_watermark < replica.end else replica.end
     if mark > replica.high_watermark and fetched.cut is None:
         replica.high_watermark = mark
         broker.changed[fetched.partition] = None

@@ -256,22 +256,24 @@ class BrokerState(Node[Config]):
 
     def tail(self, log: Log) -> Log:
         """The last batches of a log. Only these are traced, so that snapshots stay small in a long run."""
-        most = max(MIN_TRACED_BATCHES, TRACED_BATCHES // max(1, len(self.replicas)))
-        return log if len(log) <= most else log.part(len(log) - most, len(log))
+        if log.size <= MIN_TRACED_BATCHES:
+            return log
+        most = max(MIN_TRACED_BATCHES, TRACED_BATCHES // (len(self.replicas) or 1))
+        return log if log.size <= most else log.part(log.size - most, log.size)
 
     def publish(self) -> None:
         """Update the traced fields from the replicas that have changed."""
-        changed, self.changed = self.changed, {}
-        if not changed:
+        if not self.changed:
             return
-        replicas = self.replicas
-        self.logs = {**self.logs, **{name: self.tail(replicas[name].log) for name in changed}}
-        marks = {name: replicas[name].high_watermark for name in changed if self.high_watermarks.get(name) != replicas[name].high_watermark}
-        if marks:
-            self.high_watermarks = {**self.high_watermarks, **marks}
-        starts = {name: replicas[name].start for name in changed if self.log_starts.get(name, 0) != replicas[name].start}
-        if starts:
-            self.log_starts = {**self.log_starts, **starts}
+        changed, self.changed = self.changed, {}
+        self.logs = self.logs.copy()
+        for name in changed:
+            replica = self.replicas[name]
+            self.logs[name] = self.tail(replica.log)
+            if self.high_watermarks.get(name) != replica.high_watermark:
+                self.high_watermarks = {**self.high_watermarks, name: replica.high_watermark}
+            if self.log_starts.get(name, 0) != replica.start:
+                self.log_starts = {**self.log_starts, name: replica.start}
 
 
 @cache

@@ -7,6 +7,7 @@ from typing import Literal
 
 from simulator.engine.clock import NEVER
 from simulator.parts.options import drawn
+from simulator.parts.records import replaced
 from simulator.systems.replicated_log.bootstrap import transactional_id
 from simulator.systems.replicated_log.clients.metadata_cache import Client
 from simulator.systems.replicated_log.clients.partitioner import Partitioner
@@ -175,4 +176,4 @@ def enqueue(producer: ProducerState, pending: ProducerBatch) -> None:
     index = last.batch.records
     last.operations = (*last.operations, *[(operation, index + at) for operation, at in pending.operations])
     firsts = (*first_numbers(last.batch), pending.batch.first)
-    last.batch = last.batch._replace(records=index + pending.batch.records, value=firsts)
+    last.batch = replaced(last.batch, {"records": index + pending.batch.records, "value": firsts})

@@ -3,6 +3,7 @@
 from collections import deque
 
 from simulator.engine.clock import MS, ns_from_s
+from simulator.parts.records import replaced
 from simulator.systems.replicated_log.clients.metadata_cache import (
     BACK_OFF_NS,
     MAX_BACK_OFF_NS,
@@ -68,7 +69,8 @@ def _send(producer: ProducerState, leader: str, batches: list[ProducerBatch]) ->
         if pending.batch.sequence < 0 and producer.producer_id not in (None, NO_PRODUCER):
             epoch, sequence = producer.sequences.get(pending.partition, (producer.epoch, 0))
             kind = TRANSACTIONAL if producer.transactional_id is not None else ""
-            pending.batch = pending.batch._replace(producer=producer.producer_id or 0, producer_epoch=epoch, sequence=sequence, kind=kind)
+            pending.batch = replaced(pending.batch, {"producer": producer.producer_id or 0, "producer_epoch": epoch, "sequence": sequence,
+                                                     "kind": kind})
             producer.sequences[pending.partition] = epoch, sequence + pending.batch.records
     acks = ACKS[producer.options.producers.acks]
     producer.request = max(producer.request + 1, producer.cluster.event)  # responses to requests from before a restart must not match

@@ -5,6 +5,7 @@ Each request is a pure function (group, message, node, now_ns) -> Outcome. `expi
 
 from typing import NamedTuple
 
+from simulator.parts.records import replaced
 from simulator.systems.replicated_log.groups import messages as api
 from simulator.systems.replicated_log.groups.assignors import Subscription
 from simulator.systems.replicated_log.groups.coordination import Outcome, Settings
@@ -103,7 +104,7 @@ def heartbeat(group: ClassicGroup, m: api.Heartbeat, node: str, now_ns: int) -> 
     """Renew the member's session, and report whether it must rejoin."""
     error = validate(group, m)
     if not error:
-        group = _with_member(group, m.member, group.members[m.member]._replace(heard_ns=now_ns))
+        group = _with_member(group, m.member, replaced(group.members[m.member], {"heard_ns": now_ns}))
         error = api.REBALANCE_IN_PROGRESS if group.phase == PREPARING else api.NONE
     return Outcome(group, ((node, api.HeartbeatResponse(error, m.number)),))
 
@@ -192,7 +193,7 @@ def _without(group: ClassicGroup, gone: tuple[str, ...], now_ns: int) -> Result:
 
 
 def _with_member(group: ClassicGroup, name: str, member: Member) -> ClassicGroup:
-    return group._replace(members={**group.members, name: member})
+    return replaced(group, {"members": {**group.members, name: member}})
 
 
 def _responded(group: ClassicGroup, request: str) -> ClassicGroup:

@@ -1,5 +1,6 @@
 """Tracks the lag of all groups event by event: its peak, the time to clear it, and the outcome of every record."""
 
+from itertools import filterfalse
 from typing import NamedTuple
 
 from simulator.engine.clock import S
@@ -124,7 +125,7 @@ class LagTracker:
                 self._set_span(partition, span(self._brokers, partition))
             self._locate_unread()
             return
-        for partition, mark in sorted(now.offsets.items() - before.offsets.items()):
+        for partition, mark in sorted(filterfalse(before.offsets.items().__contains__, now.offsets.items())):
             known = self.spans.get(partition)
             if known is not None and not known.has_leader:
                 self._set_span(partition, span(self._brokers, partition))
@@ -135,7 +136,8 @@ class LagTracker:
 
     def _set_span(self, partition: str, log: Span) -> None:
         self.spans[partition] = log
-        self.highest[partition] = max(self.highest[partition], log.end)
+        if log.end > self.highest[partition]:
+            self.highest[partition] = log.end
         replica = log.broker.replicas.get(partition) if log.has_leader else None
         for group in self.members:
             outcomes = self.outcomes[group, partition]

@@ -21,13 +21,16 @@ class ChunkServer(Primary, Copies, Node):
 
     role = "chunkserver"
 
+    # Every heartbeat changes these, and no property watches them. _chunks: the fields _c<handle> by handle.
+    __slots__ = ("_chunks", "_full", "_turn")
+
     def begin(self) -> None:
         """What was on the disk before the run is there."""
         self.rack, self.capacity_mb, self.corrupt = rack_of(number(self.id), self.options), self.options.capacity_gb * 1000, ()
         self.replicas, self.used_mb, self.blocks, self.arriving = 0, 0.0, (), ()
         self.leases, self.buffer, self.stored, self.acknowledged = {}, (), None, None
         self.collected, self.cloned = 0, 0
-        self._full, self._turn = True, 0
+        self._chunks, self._full, self._turn = {}, True, 0
         self.begin_primary()
         self.begin_copies()
         if self.cluster.now_ns == 0:
@@ -37,13 +40,14 @@ class ChunkServer(Primary, Copies, Node):
     def on_start(self) -> None:
         """Look what is on the disk, and say so."""
         self.__dict__.update(self.disk.holds)
+        self._chunks = {int(name[2:]): chunk for name, chunk in self.__dict__.items() if name[:2] == "_c" and name[2:].isdecimal()}
         self._barred = {handle: chunk.version for handle, chunk in self.chunks().items()}
         self.show()
         self.on_heartbeat_timeout()
 
     def chunks(self) -> dict[int, Chunk]:
         """All replicas here."""
-        return {int(name[2:]): chunk for name, chunk in self.__dict__.items() if name[:2] == "_c" and name[2:].isdecimal() and chunk is not None}
+        return {handle: chunk for handle, chunk in self._chunks.items() if chunk is not None}
 
     def chunk(self, handle: int) -> Chunk | None:
         """A replica, None where there is none."""
@@ -51,6 +55,7 @@ class ChunkServer(Primary, Copies, Node):
 
     def keep(self, handle: int, chunk: Chunk | None, then: str = "", about=None, force: bool = True) -> None:
         """Write a replica down, or forget it, before anything else is sent."""
+        self._chunks[handle] = chunk
         setattr(self, f"_c{handle}", chunk)
         self.persist(f"_c{handle}", then=then, about=about, force=force)
         self.show()
@@ -69,11 +74,13 @@ class ChunkServer(Primary, Copies, Node):
         self.set_timer("heartbeat", round(self.options.design.heartbeat_s * S))
 
     def _beat(self) -> None:
-        held = sorted((handle, chunk.version) for handle, chunk in self.chunks().items())
+        held = [(handle, chunk.version) for handle, chunk in self._chunks.items() if chunk is not None]
+        held.sort()
         at_most = len(held) if self._full else self.options.design.report_at_most
         begin = 0 if self._full or not held else self._turn % len(held)
         named = (held[begin:] + held[:begin])[:at_most]
-        used = tuple((handle, lease.version) for handle, lease in self.leases.items() if handle in self._used and self.clock() < lease.until_ns)
+        used = self._used and tuple((handle, lease.version) for handle, lease in self.leases.items()
+                                    if handle in self._used and self.clock() < lease.until_ns)
         for master in self.roster["master"]:
             self.send(master, ChunkHeartbeat(tuple(named), self._full, self.used_mb, used))
         self._full, self._turn, self._used = False, begin + len(named), ()

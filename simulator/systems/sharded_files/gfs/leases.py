@@ -44,7 +44,7 @@ class Leases:
     def up_to_date(self, handle: int) -> tuple[str, ...]:
         """Who has the current version, as far as is known, and is not thought dead."""
         current = self._space.versions[handle].current
-        return tuple(node for node, version in self._where.get(handle, {}).items() if version >= current and node in self._heard)
+        return tuple([node for node, version in self._where.get(handle, {}).items() if version >= current and node in self._heard])
 
     def leased(self, handle: int) -> bool:
         """Whether somebody may still be primary."""

@@ -21,6 +21,8 @@ class Master(Leases, Upkeep, Node):
     role = "master"
     durable = ("entries", "_checkpoint")
 
+    __slots__ = ("_heard", "_used")  # every heartbeat changes them in place; no property watches them
+
     def begin(self) -> None:
         """With the files that were there before the run."""
         self.active, self.safe_mode, self.liveness = True, False, {}

@@ -32,17 +32,24 @@ class Upkeep:
 
     def on_chunk_heartbeat(self, m: ChunkHeartbeat, src: str) -> None:
         """It is there, and has these chunks."""
+        chunks, full, used_mb, extend = m
         new = src not in self._heard
-        self._heard = {**self._heard, src: self.clock()}
-        self._gone = tuple(node for node in self._gone if node != src)
-        self._used = {**self._used, src: m.used_mb}
-        if m.full:
+        self._heard[src], self._used[src] = self.clock(), used_mb
+        if src in self._gone:
+            self._gone = tuple(node for node in self._gone if node != src)
+        if full:
             self._forget(src)
-        garbage = tuple(one for one in m.chunks if not self._wanted(src, *one))
-        reported = {handle: {**self._where.get(handle, {}), src: version} for handle, version in m.chunks if (handle, version) not in garbage}
-        self._where = {**self._where, **reported}
-        extended = tuple((handle, version, until_ns) for handle, version in m.extend if (until_ns := self._extended(src, handle, version)))
-        self.send(src, ChunkHeartbeatReply(garbage, extended, new and not m.full))
+        garbage, reported = (), {}
+        for handle, version in chunks:
+            if not self._wanted(src, handle, version):
+                garbage += ((handle, version),)
+            elif (where := self._where.get(handle, {})).get(src) != version:
+                reported[handle] = {**where, src: version}
+        if reported:
+            self._where = {**self._where, **reported}
+        extended = extend and tuple((handle, version, until_ns) for handle, version in extend
+                                    if (until_ns := self._extended(src, handle, version)))
+        self.send(src, ChunkHeartbeatReply(garbage, extended, new and not full))
 
     def _forget(self, node: str) -> None:
         self._where = {handle: {other: at for other, at in nodes.items() if other != node} for handle, nodes in self._where.items()}
@@ -81,7 +88,7 @@ class Upkeep:
         after_ns = self.options.design.dead_after_s * S
         for node in [node for node, heard_ns in self._heard.items() if self.clock() - heard_ns > after_ns]:
             self.note(N_("declares {node} dead"), node=node)
-            self._heard = {other: at for other, at in self._heard.items() if other != node}
+            del self._heard[node]
             self._gone = (*self._gone, node)
             self._forget(node)
         for handle in [handle for handle, clone in self.clones.items() if self.clock() > clone.until_ns]:
@@ -103,13 +110,13 @@ class Upkeep:
         """Begin clones: of chunks furthest from their goal first, of those whose clients wait before others, of deleted files last."""
         if self.clock() < self._patient_ns:
             return
+        counts = {handle: replicas for handle in self._space.versions if handle not in self._raising and handle not in self.clones
+                  and 0 < (replicas := len(self.up_to_date(handle))) < self.options.design.replication}
+        if not counts:
+            return
         room = self.options.design.clones_at_most - len(self.clones) - sum(raising.purpose == CLONE for raising in self._raising.values())
         deleted = {handle: file.deleted_ns is not None for file in self._space.files.values() for handle in file.chunks}
-        lacking = []
-        for handle in self._space.versions:
-            replicas = len(self.up_to_date(handle))
-            if 0 < replicas < self.options.design.replication and handle not in self._raising and handle not in self.clones:
-                lacking.append((replicas, deleted.get(handle, True), handle not in self._waiting, handle))
+        lacking = [(replicas, deleted.get(handle, True), handle not in self._waiting, handle) for handle, replicas in counts.items()]
         for _replicas, _deleted, _waits, handle in sorted(lacking)[:max(0, room)]:
             if self.choose(1, self.up_to_date(handle)):
                 self.raise_version(handle, CLONE)

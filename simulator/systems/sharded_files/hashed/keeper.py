@@ -29,6 +29,8 @@ class Keeper(Moves, Node):
 
     role = "data_node"
     durable = ("membership", "counter")
+    # No property watches these, so they change in place. _shards: the fields _s<n> by number.
+    __slots__ = ("_moves", "_places", "_queue", "_shards", "_wishes")
 
     def begin(self):
         """A machine that was there from the beginning holds its share of the files on its disk already."""
@@ -38,6 +40,7 @@ class Keeper(Moves, Node):
         self.blocks, self.arriving, self._charge = (), (), ()
         self.moved, self.moved_mb = 0, 0.0
         self._writes, self._acknowledged, self._repeating = {}, None, False
+        self._shards = {}
         self.begin_moves()
         if self.cluster.now_ns == 0 and self.id in self.roster.get("data_node", ()):
             self.disk.store(0, self._delivered())
@@ -53,6 +56,7 @@ class Keeper(Moves, Node):
     def on_start(self) -> None:
         """What is on the disk is looked through; a machine that is new asks to be taken in."""
         self.__dict__.update(self.disk.holds)
+        self._shards = self.held()
         self.take_stock()
         self.resume_moves()
 
@@ -73,20 +77,21 @@ class Keeper(Moves, Node):
 
     def shard(self, nth: int) -> Shard:
         """A shard as it is here."""
-        return self.__dict__.get(f"_s{nth}", NOTHING)
+        return self._shards.get(nth, NOTHING)
 
     def keep(self, nth: int, shard: Shard, then: str = "", about=None) -> None:
         """Write the shard down, before anything else is sent; on_<then> is called with `about` when that is done."""
-        old = self.shard(nth)
-        setattr(self, f"_s{nth}", shard)
-        self.persist(f"_s{nth}", then=then, about=about)
+        old, field = self.shard(nth), f"_s{nth}"
+        self._shards[nth] = shard
+        setattr(self, field, shard)
+        self.persist(field, then=then, about=about)
         self.used_mb = round(self.used_mb + (shard.mb if shard.ready else 0) - (old.mb if old.ready else 0), 6)
         if old.ready != shard.ready:
             self.replicas += 1 if shard.ready else -1
             if self.blocks is not None:
-                self.blocks = tuple(sorted((*self.blocks, nth))) if shard.ready else tuple(one for one in self.blocks if one != nth)
+                self.blocks = tuple(sorted((*self.blocks, nth))) if shard.ready else tuple(filter(nth.__ne__, self.blocks))
         if old.serves(self.id) != shard.serves(self.id):
-            self._charge = tuple(one for one in self._charge if one != nth)
+            self._charge = tuple(filter(nth.__ne__, self._charge))
             if shard.serves(self.id):
                 self._charge = tuple(sorted((*self._charge, nth)))
             else:

@@ -60,7 +60,17 @@ def owners_in(options, membership: Membership, shard: int) -> list[tuple[str, ..
     return [table(options, layout)[shard] for layout in membership.layouts]
 
 
-def witnesses(options, membership: Membership, shard: int) -> list[str]:
-    """Who may hold the shard or have held it: the owners in all layouts but the newest, without nodes that were given up."""
-    found = [node for owners in owners_in(options, membership, shard)[:-1] for node in owners if node not in membership.expelled]
-    return list(dict.fromkeys(found))
+class Places:
+    """Where the shards are under one membership. tables: one for each layout, oldest first."""
+
+    def __init__(self, options, membership: Membership):
+        self.membership = membership
+        self.tables = [table(options, layout) for layout in membership.layouts]
+        self._witnesses: dict[int, list[str]] = {}
+
+    def witnesses(self, shard: int) -> list[str]:
+        """Who may hold the shard or have held it: the owners in all layouts but the newest, without nodes that were given up."""
+        if shard not in self._witnesses:
+            found = [node for older in self.tables[:-1] for node in older[shard] if node not in self.membership.expelled]
+            self._witnesses[shard] = list(dict.fromkeys(found))
+        return self._witnesses[shard]

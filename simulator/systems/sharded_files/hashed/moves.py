@@ -9,14 +9,16 @@ install  the newest of that goes to the other new owners; when all have it, this
 discard  the old owners forget the shard; when they have, the shard is where it belongs.
 """
 
+from itertools import filterfalse
 from typing import NamedTuple
 
 from simulator.engine.clock import S, ns_from_ms
 from simulator.engine.words import N_
-from simulator.systems.sharded_files.hashed.layouts import owners_in, table, witnesses
+from simulator.parts.records import replaced
+from simulator.systems.sharded_files.hashed.layouts import Places
 from simulator.systems.sharded_files.hashed.messages import (
     Admission, Alive, Copied, Discard, Discarded, Fence, Fenced, Install, Installed, Members, MembersKnown, Part, Pull, Queued)
-from simulator.systems.sharded_files.hashed.shard import NOTHING
+from simulator.systems.sharded_files.hashed.shard import NOTHING, Shard
 from simulator.systems.sharded_files.tally import count
 
 COPY, FENCE, INSTALL, DISCARD, DONE = "copy", "fence", "install", "discard", "done"
@@ -40,11 +42,12 @@ class Wish(NamedTuple):
 
 
 class Moves:
-    """The part of a Keeper that moves shards. _moves: shard -> Move, where it leads; _wishes: shard -> Wish; _queue: copies to send."""
+    """The part of a Keeper that moves shards. _moves: shard -> Move, where it leads; _wishes: shard -> Wish; _queue: copies to send, as keys."""
 
     def begin_moves(self) -> None:
         """Nothing is on its way."""
-        self._moves, self._wishes, self._queue, self._version = {}, {}, (), 0
+        self._moves, self._wishes, self._queue, self._version = {}, {}, {}, 0
+        self._places = None
 
     def resume_moves(self) -> None:
         """After a start: what the disk says was under way begins anew."""
@@ -63,7 +66,7 @@ class Moves:
 
     def _belongs(self) -> bool:
         known = self.membership
-        return known is not None and self.id not in known.expelled and any(self.id in layout.nodes for layout in known.layouts)
+        return known is not None and self.id not in known.expelled and True in [self.id in layout.nodes for layout in known.layouts]
 
     # What is to be done
 
@@ -96,8 +99,17 @@ class Moves:
 
     def _changed(self) -> dict[int, tuple[str, ...]]:
         """Shard -> its owners in the newest layout, where they are not those of all layouts."""
-        tables = [table(self.options, layout) for layout in self.membership.layouts]
-        return {shard: owners for shard, owners in enumerate(tables[-1]) if any(other[shard] != owners for other in tables)}
+        tables = self._known_places().tables
+        return {shard: owners[-1] for shard, owners in enumerate(zip(*tables)) if owners.count(owners[-1]) < len(owners)}
+
+    def _known_places(self) -> Places:
+        if self._places is None or self._places.membership is not self.membership:
+            self._places = Places(self.options, self.membership)
+        return self._places
+
+    def _owners(self, shard: int) -> tuple[str, ...]:
+        """In the newest layout."""
+        return self._known_places().tables[-1][shard]
 
     def _forget_everything(self) -> None:
         """It was given up: whoever is in the layouts has, or makes do without, what is here."""
@@ -108,7 +120,7 @@ class Moves:
         self._show_arriving()
 
     def _show_arriving(self) -> None:
-        self.arriving = tuple(sorted(shard for shard in self._wishes if not self._has(shard)))
+        self.arriving = tuple(sorted(filterfalse(self._has, self._wishes)))
 
     def _report(self) -> None:
         """Tell the administrator what is known, and whether all is where it belongs as far as this node leads."""
@@ -117,12 +129,13 @@ class Moves:
 
     def repeat_moves(self) -> bool:
         """Ask again for whatever has not been answered; whether there is such."""
-        for shard, wish in self._wishes.items():
+        for shard, (asked, heard) in list(self._wishes.items()):
             if not self._has(shard):
-                self._wishes = {**self._wishes, shard: wish._replace(asked=wish.asked + (not wish.heard), heard=False)}
+                self._wishes[shard] = Wish(asked + (not heard))
             self._wish(shard)
-        for shard in self._moves:
-            self._ask(shard)
+        for shard, move in list(self._moves.items()):
+            if move.phase != COPY and move.phase != DONE:
+                self._ask(shard)
         moving = self.membership is not None and len(self.membership.layouts) > 1 and self._belongs()
         if moving:
             self._report()
@@ -131,14 +144,16 @@ class Moves:
     # Copies
 
     def _has(self, shard: int) -> bool:
-        mine = self.shard(shard)
+        mine = self._shards.get(shard, NOTHING)
         return mine.ready or mine.copy == self._version
 
     def _wish(self, shard: int) -> None:
         """Ask a source for the copy, or tell who leads that it is here."""
         if self._has(shard):
             return self._tell(shard, Copied(shard, self._version))
-        sources = [node for node in witnesses(self.options, self.membership, shard) if node != self.id]
+        sources = self._witnesses(shard)
+        if self.id in sources:
+            sources = [node for node in sources if node != self.id]
         if not sources:  # all owners of the shard were given up: there is nothing to copy
             self.note(N_("shard {shard} is lost: all its owners were evicted"), shard=shard)
             self.keep(shard, self.shard(shard)._replace(copy=self._version, files={}))
@@ -146,7 +161,7 @@ class Moves:
         self.send(sources[self._wishes[shard].asked % len(sources)], Pull(shard, self._version))
 
     def _tell(self, shard: int, message) -> None:
-        leader = owners_in(self.options, self.membership, shard)[-1][0]
+        leader = self._owners(shard)[0]
         if leader == self.id:
             self._answered(shard, COPY, self.id)
         else:
@@ -154,31 +169,33 @@ class Moves:
 
     def on_pull(self, m: Pull, src: str) -> None:
         """The copy is sent when those asked for before are."""
-        if not self.shard(m.shard).ready:
-            return self.send(src, Part(m.shard, m.version, None))
-        if (m.shard, m.version, src) not in self._queue:
-            self._queue = (*self._queue, (m.shard, m.version, src))
+        shard, version = m
+        if not self.shard(shard).ready:
+            return self.send(src, Part(shard, version, None))
+        if (shard, version, src) not in self._queue:
+            self._queue[shard, version, src] = None
             if len(self._queue) == 1:
                 self._send_next()
-        self.send(src, Queued(m.shard, m.version))
+        self.send(src, Queued(shard, version))
 
     def _send_next(self) -> None:
         if self._queue:
-            self.set_timer("part", round(self.shard(self._queue[0][0]).mb / self.options.design.move_mb_s * S))
+            self.set_timer("part", round(self.shard(next(iter(self._queue))[0]).mb / self.options.design.move_mb_s * S))
 
     def on_part_timeout(self) -> None:
         """The bytes of a copy are through."""
-        (shard, version, dst), self._queue = self._queue[0], self._queue[1:]
+        shard, version, dst = first = next(iter(self._queue))
+        del self._queue[first]
         mine = self.shard(shard)
         self.send(dst, Part(shard, version, tuple(mine.files.items()) if mine.ready else None))
-        if self.id not in table(self.options, self.membership.layouts[-1])[shard] and self.lacks("forgets_before_it_has_arrived"):
+        if self.id not in self._owners(shard) and self.lacks("forgets_before_it_has_arrived"):
             self.keep(shard, NOTHING)
         self._send_next()
 
     def on_queued(self, m: Queued, src: str) -> None:
         """It will come."""
         if m.version == self._version and m.shard in self._wishes:
-            self._wishes = {**self._wishes, m.shard: self._wishes[m.shard]._replace(heard=True)}
+            self._wishes[m.shard] = Wish(self._wishes[m.shard].asked, True)
 
     def on_part(self, m: Part, src: str) -> None:
         """A copy is here; or another source must be asked."""
@@ -186,15 +203,16 @@ class Moves:
         if m.version != self._version or wish is None or self._has(m.shard):
             return
         if m.files is None:
-            self._wishes = {**self._wishes, m.shard: wish._replace(asked=wish.asked + 1, heard=True)}
+            self._wishes[m.shard] = Wish(wish.asked + 1, True)
         else:
             self._arrived(m.shard, m.files)
 
     def _arrived(self, shard: int, files: tuple) -> None:
-        self.keep(shard, self.shard(shard)._replace(copy=self._version, files=dict(files)))
-        self.moved, self.moved_mb = self.moved + 1, round(self.moved_mb + self.shard(shard).mb, 6)
+        self.keep(shard, replaced(self.shard(shard), {"copy": self._version, "files": dict(files)}))
+        mb = self.shard(shard).mb
+        self.moved, self.moved_mb = self.moved + 1, round(self.moved_mb + mb, 6)
         count(self, "moved")
-        count(self, "moved_mb", self.shard(shard).mb)
+        count(self, "moved_mb", mb)
         self._show_arriving()
         self._wish(shard)
 
@@ -207,36 +225,38 @@ class Moves:
 
     def _lacking(self, shard: int) -> list[str]:
         """Who has not answered in the phase that the move is in."""
-        move, owners = self._moves[shard], owners_in(self.options, self.membership, shard)[-1]
-        among = {COPY: owners, FENCE: self._witnesses(shard), INSTALL: owners, DISCARD: self._witnesses(shard), DONE: ()}[move.phase]
-        done = (*move.answered, *(owners if move.phase == DISCARD else ()))
+        phase, answered, _found = self._moves[shard]
+        if phase == DONE:
+            return []
+        among = self._witnesses(shard) if phase in (FENCE, DISCARD) else self._owners(shard)
+        done = answered + self._owners(shard) if phase == DISCARD else answered
         return [node for node in among if node not in done]
 
     def _witnesses(self, shard: int) -> list[str]:
-        return witnesses(self.options, self.membership, shard)
+        return self._known_places().witnesses(shard)
 
     def _answered(self, shard: int, phase: str, node: str, found: tuple = ()) -> None:
         move = self._moves.get(shard)
         if move is None or move.phase != phase or node in move.answered:
             return
-        self._moves = {**self._moves, shard: move._replace(answered=(*move.answered, node), found=(*move.found, *found))}
+        self._moves[shard] = Move(phase, move.answered + (node,), move.found + found)
         if not self._lacking(shard):
             self._enter(shard, AFTER[phase])
 
     def _enter(self, shard: int, phase: str) -> None:
         """Begin a phase: do this node's own part, and ask the others."""
         move = self._moves[shard]
-        self._moves = {**self._moves, shard: Move(phase, (), move.found)}
+        self._moves[shard] = Move(phase, (), move.found)
         mine = self.shard(shard)
         if phase == FENCE and self.id in self._witnesses(shard):
             return self._ask(shard, self._fenced(shard, self._version))
         if phase == INSTALL:
             if mine.epoch < self._version:
-                self._take_over(shard, mine, move.found)
+                self._take_over(shard, move.found)
             return self._ask(shard, ())
         if phase == DISCARD:
-            self.keep(shard, mine._replace(complete=True))
-            self._wishes = {other: wish for other, wish in self._wishes.items() if other != shard}
+            self.keep(shard, replaced(mine, {"complete": True}))
+            self._wishes.pop(shard, None)
         if phase == DONE:
             return self._report()
         self._ask(shard)
@@ -254,18 +274,17 @@ class Moves:
         if own is not None:
             self._answered(shard, phase, self.id, own)
 
-    def _take_over(self, shard: int, mine, found: tuple) -> None:
+    def _take_over(self, shard: int, found: tuple) -> None:
         """All that was acknowledged is with whoever has the newest epoch."""
         best = max(found, key=lambda one: one[0], default=(-1, ()))
         files = dict(best[1]) if best[0] >= 0 else {}
-        owners = owners_in(self.options, self.membership, shard)[-1]
-        self.keep(shard, mine._replace(epoch=self._version, owners=owners, ready=True, complete=False, promised=self._version, copy=0, files=files))
+        self.keep(shard, Shard(self._version, self._owners(shard), ready=True, promised=self._version, files=files))
 
     def _fenced(self, shard: int, version: int) -> tuple:
         """Promise it; ((epoch, files),) of what is here."""
         mine = self.shard(shard)
         if mine.promised < version and not self.lacks("goes_on_behind_the_fence"):
-            mine = mine._replace(promised=version)
+            mine = replaced(mine, {"promised": version})
             self.keep(shard, mine)
         return ((mine.epoch if mine.ready else -1, tuple(mine.files.items()) if mine.ready else ()),)
 
@@ -287,9 +306,9 @@ class Moves:
         if m.version != self._version or not self._belongs():
             return
         if mine.epoch < m.version or not mine.ready:
-            new = NOTHING._replace(epoch=m.version, ready=True, promised=m.version, files=dict(m.files))
+            new = Shard(epoch=m.version, ready=True, promised=m.version, files=dict(m.files))
             self.keep(m.shard, new)
-        self._wishes = {shard: wish for shard, wish in self._wishes.items() if shard != m.shard}
+        self._wishes.pop(m.shard, None)
         self._show_arriving()
         self.send(src, Installed(m.shard, m.version))
 
@@ -301,7 +320,7 @@ class Moves:
     def on_discard(self, m: Discard, src: str) -> None:
         """Forget the shard."""
         if m.version == self._version and self.shard(m.shard).epoch < m.version:
-            self.keep(m.shard, NOTHING._replace(promised=m.version))
+            self.keep(m.shard, Shard(promised=m.version))
             self.send(src, Discarded(m.shard, m.version))
 
     def on_discarded(self, m: Discarded, src: str) -> None:

@@ -1,5 +1,7 @@
 """What the hashed design promises, whatever breaks while fewer nodes are given up at a time than there are replicas."""
 
+from itertools import filterfalse
+
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
 from simulator.systems.sharded_files.hashed.shard import NOTHING
@@ -11,17 +13,18 @@ class History:
     """acknowledged: shard -> file -> stamp of the newest write that was acknowledged. charge: shard -> (epoch, node) of who serves it in
     the newest epoch so far. given_up: shards all of whose owners were given up, for whose files nobody vouches. blocks: node -> what it held."""
 
-    def __init__(self):
+    def __init__(self, shards: int):
+        self.fields = [f"_s{number}" for number in range(shards)]
         self.acknowledged: dict[int, dict[str, tuple]] = {}
         self.charge: dict[int, tuple[int, str]] = {}
-        self.blocks: dict[str, tuple[int, ...]] = {}
+        self.blocks: dict[str, dict[int, None]] = {}
         self.while_moving = False
 
 
 def history(world) -> History:
     """The history of this run so far."""
     if "hashed" not in world.ghost:
-        world.ghost["hashed"] = History()
+        world.ghost["hashed"] = History(getattr(world.options.design, "shards", 0))
     return world.ghost["hashed"]
 
 
@@ -47,8 +50,8 @@ def on_disk(world, node, number: int):
 def who_is_in_charge_has_everything(world):
     node, past = world.node, history(world)
     for number in node._charge:
-        shard = node.shard(number)
-        if past.charge.get(number, (-1, ""))[0] >= shard.epoch:
+        shard = node._shards[number]
+        if number in past.charge and past.charge[number][0] >= shard.epoch:
             continue
         past.charge[number] = (shard.epoch, node.id)
         file = lacking(shard, past.acknowledged.get(number, {}))
@@ -79,13 +82,14 @@ def forgotten_when_others_have_it(world):
     node, past = world.node, history(world)
     if node.blocks is None or not hasattr(node, "_charge"):
         return None
-    before = past.blocks.get(node.id, ())
-    past.blocks[node.id] = tuple(number for number in dict.fromkeys((*before, *node.blocks)) if on_disk(world, node, number).ready)
-    for number in before:
-        if number in past.blocks[node.id] or node.id in (node.membership.expelled if node.membership else ()):
+    before = past.blocks.get(node.id, {})
+    holds, fields = node.disk.holds, past.fields
+    past.blocks[node.id] = kept = {number: None for number in before | dict.fromkeys(node.blocks) if holds.get(fields[number], NOTHING).ready}
+    for number in filterfalse(kept.__contains__, before):
+        if node.id in (node.membership.expelled if node.membership else ()):
             continue
         acknowledged = past.acknowledged.get(number, {})
-        others = [on_disk(world, other, number) for other in keepers(world) if other is not node and other.state != "removed"]
+        others = (on_disk(world, other, number) for other in keepers(world) if other is not node and other.state != "removed")
         if not any(shard.ready and lacking(shard, acknowledged) is None for shard in others):
             return Breach(N_("{node} deleted shard {shard}, although no other node has all acknowledged writes to that shard."), node=node.id, shard=number)
     return None

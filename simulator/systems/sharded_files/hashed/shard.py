@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from simulator.parts.records import replaced
 from simulator.systems.sharded_files.hashed.messages import Record
 
 
@@ -23,7 +24,7 @@ class Shard(NamedTuple):
     @property
     def mb(self) -> float:
         """What it takes on the disk."""
-        return sum(record.mb for record in self.files.values())
+        return sum([record.mb for record in self.files.values()])
 
     def serves(self, node: str) -> bool:
         """Whether `node`, whose shard this is, takes requests for it."""
@@ -39,7 +40,7 @@ class Shard(NamedTuple):
         for file, record in files:
             if file not in known or known[file].stamp < record.stamp:
                 known[file] = record
-        return self._replace(files=known)
+        return replaced(self, {"files": known})
 
 
 NOTHING = Shard()

@@ -234,4 +234,4 @@ class BlockMap:
 
     def counts(self) -> tuple[int, int, int]:
         """(under-replicated, lost, being copied)."""
-        return sum(len(queue) for queue in self.queues[:ONE_RACK]), len(self.queues[NONE_LEFT]), len(self.pending)
+        return sum(map(len, self.queues[:ONE_RACK])), len(self.queues[NONE_LEFT]), len(self.pending)

@@ -18,7 +18,7 @@ class DataNode(Storing):
     """
 
     role = "data_node"
-    __slots__ = ("rests", "sent_ns", "serial", "told")
+    __slots__ = ("period_ns", "rests", "sent_ns", "serial", "told")
 
     def begin(self) -> None:
         """With what is on its disk: at the beginning, its share of the first files."""
@@ -28,7 +28,7 @@ class DataNode(Storing):
             self.shelf = first.shelves[nth] if nth < len(first.shelves) else {}
             self.damaged, self.serial = {}, 0
         self.rack, self.capacity_mb = rack_of(nth, self.options), self.options.capacity_gb * 1000
-        self.rests, self.sent_ns, self.told = False, 0, None
+        self.period_ns, self.rests, self.sent_ns, self.told = self.options.design.heartbeat_ns, False, 0, None
         self.used_mb = round(sum(replica.mb for replica in self.shelf.values()), 3)
         self._epoch, self._order_ns, self._news = 0, 0, (-1, ())
         super().begin()
@@ -38,7 +38,7 @@ class DataNode(Storing):
         """Bring the visible fields up to date with the shelf."""
         self.replicas = len(self.shelf)
         self.blocks = tuple(sorted(self.shelf)) if preload(self.cluster).shown else None
-        self.corrupt = tuple(sorted(self.damaged))
+        self.corrupt = tuple(sorted(self.damaged)) if self.damaged else ()
 
     def on_start(self) -> None:
         """Its heartbeats fall where chance wills; one that joins has nothing to say but that it is there."""
@@ -59,12 +59,13 @@ class DataNode(Storing):
     def on_heartbeat_timeout(self) -> None:
         """It is still there."""
         beat = self.beat()
-        self.broadcast(beat, self.roster["name_node"])
+        for name_node in self.roster["name_node"]:
+            self.send(name_node, beat)
         self.sent_ns = self.cluster.now_ns
-        if beat == self.told and not self.streams and may_rest(self):
+        if beat == self.told and not beat.streams and may_rest(self):
             self.rests = True
         else:
-            self.set_timer("heartbeat", self.options.design.heartbeat_ns)
+            self.set_timer("heartbeat", self.period_ns)
         self.told = beat
 
     def on_report_timeout(self) -> None:

@@ -26,7 +26,7 @@ class Health:
 
 def health(world: Cluster) -> Health:
     """The under-replication history of this run."""
-    found: Health = world.ghost.setdefault("health", Health())
+    found: Health = world.ghost.get("health") or world.ghost.setdefault("health", Health())
     return found
 
 
@@ -35,7 +35,8 @@ def observe(name_node: NameNode) -> None:
     if not name_node.active or name_node.safe_mode or _first_active(name_node) is not name_node:
         return
     state, now_ns = health(name_node.cluster), name_node.cluster.now_ns
-    state.peak = max(state.peak, name_node.under_replicated)
+    if name_node.under_replicated > state.peak:
+        state.peak = name_node.under_replicated
     if name_node.under_replicated or name_node.lost:
         state.since_ns = now_ns if state.since_ns is None else state.since_ns
     elif state.since_ns is not None:
@@ -44,4 +45,7 @@ def observe(name_node: NameNode) -> None:
 
 def _first_active(name_node: NameNode) -> object:
     """The first running active NameNode. Defaults to `name_node`, which is not yet listed while the cluster is being built."""
-    return next((node for node in name_node.cluster.of("name_node") if vars(node)["active"] and node.engine_state == "up"), name_node)
+    for node in name_node.cluster.playing.get("name_node", ()):
+        if vars(node)["active"] and node.engine_state == "up":
+            return node
+    return name_node

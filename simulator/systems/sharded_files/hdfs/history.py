@@ -9,6 +9,7 @@ and by whom; looked: name node -> up to which place its log was looked at.
 
 from collections import Counter
 
+from simulator.systems.sharded_files.files import rack_of
 from simulator.systems.sharded_files.hdfs.preload import preload
 
 TAKES_AWAY = ("write", "delete")
@@ -30,6 +31,7 @@ class Past:
         self.sums: Counter = Counter()
         self.file_of: dict[int, str] = {block: f"f{nth}" for nth, blocks in enumerate(self.first.files) for block in blocks} if self.first.shown else {}
         self._seen = None
+        self._racks: list[int] = []
         self._nodes: tuple[int, list] = (0, [])
 
     def data_nodes(self) -> list:
@@ -38,6 +40,12 @@ class Past:
         if self._nodes[0] != count:
             self._nodes = (count, self.world.of("data_node"))
         return self._nodes[1]
+
+    def racks(self) -> list[int]:
+        """The rack of each data node, by its number."""
+        for nth in range(len(self._racks), len(self.world.ordered)):
+            self._racks.append(rack_of(nth, self.world.options))
+        return self._racks
 
     def look(self) -> None:
         """Bring it up to date with the event that is looked at; several properties ask about one event."""

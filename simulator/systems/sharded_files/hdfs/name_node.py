@@ -87,19 +87,20 @@ class NameNode(Serving):
 
     def on_heartbeat(self, m: Heartbeat, src: str) -> None:
         """A data node is there; what it is to do is the answer."""
-        known = self._meet(src)
-        known.last_ns, known.used_mb, known.capacity_mb, known.streams = self.cluster.now_ns, m.used_mb, m.capacity_mb, m.streams
-        known.missed = 0 if m.serial - known.serial == len(known.got) else known.missed + 1
+        known = self.known.get(src) or self._meet(src)
+        known.used_mb, known.capacity_mb, known.streams, serial = m
+        known.last_ns = self.cluster.now_ns
+        known.missed = 0 if serial - known.serial == len(known.got) else known.missed + 1
         ask = not known.registered or known.missed >= MISSED or (self.active and not known.settled)
         if known.state == "stale":
             self._becomes(known, "live")
-        transfers, drops = self._orders(known, m.streams) if self.active else ((), ())
+        transfers, drops = self._orders(known, known.streams) if self.active else ((), ())
         if ask or transfers or drops:
             self.send(src, Commands(self.epoch, self.cluster.now_ns, ask, transfers, drops))
 
     def _orders(self, known: Known, streams: int) -> tuple[tuple, tuple]:
         """(copies that it is to make, replicas that it is to delete)."""
-        if self.safe_mode:
+        if self.safe_mode or not (known.transfers or known.drops):
             return (), ()
         room = max(0, self.options.design.max_streams - streams)
         transfers, known.transfers = tuple(known.transfers[:room]), known.transfers[room:]
@@ -123,15 +124,16 @@ class NameNode(Serving):
             self.liveness = told
         self.blocks = len(self.space.blocks)
         self.under_replicated, self.lost, self.replicating = self.map.counts()
-        count(self, "trimmed", max(0, self.map.trimmed - getattr(self, "trimmed", 0)))
+        more = self.map.trimmed - getattr(self, "trimmed", 0)
+        count(self, "trimmed", more if more > 0 else 0)
         self.trimmed = self.map.trimmed
         observe(self)
 
     def _watch(self) -> None:
         """Look again when the next node can become stale or dead."""
         stale_ns, dead_ns, now = self.options.design.stale_ns, self.options.design.dead_ns, self.cluster.now_ns
-        due = min((known.last_ns + (stale_ns if known.state == "live" else dead_ns)
-                   for known in self.known.values() if known.state != "dead"), default=now + stale_ns)
+        due = min([known.last_ns + (stale_ns if known.state == "live" else dead_ns)
+                   for known in self.known.values() if known.state != "dead"], default=now + stale_ns)
         self.set_timer("watch", max(1, due - now))
 
     def on_watch_timeout(self) -> None:

@@ -2,7 +2,6 @@
 
 from simulator.engine.properties import Breach, always, sometimes
 from simulator.engine.words import N_
-from simulator.systems.sharded_files.files import rack_of
 from simulator.systems.sharded_files.hdfs.history import past, told
 
 CHANGES = ("create", "write", "append", "delete")
@@ -19,8 +18,11 @@ def nothing_acknowledged_is_lost(world):
         touched = tuple(node.shelf)
         found.harm.update(touched)
     elif node._news[0] == world.event:
-        touched = tuple(replica.block for verb, replica in node._news[1] if verb in ("dropped", "damaged", "copied damage") or not replica.whole)
-        found.harm.update(replica.block for verb, replica in node._news[1] if verb == "damaged")
+        for verb, replica in node._news[1]:
+            if verb in ("dropped", "damaged", "copied damage") or not replica.whole:
+                touched += (replica.block,)
+            if verb == "damaged":
+                found.harm[replica.block] += 1
     for block in touched:
         promise = found.promised(block)
         if promise and found.harm[block] < promise[1] and not found.copies(block, promise[0]):
@@ -73,12 +75,18 @@ def rack_rule(world):
     node = world.node
     if node.role != "name_node" or not node.active or node.safe_mode or not past(world).first.shown or world.options.racks < 2:
         return None
+    racks = past(world).racks()
     for number, block in node.space.blocks.items():
-        settled = block.whole and number not in node.map.why and number not in node.map.pending and number not in node.map.awaited
-        if settled and len(block.places) > 1:
-            racks = [rack_of(nth, world.options) for nth in block.places]
-            if len(dict.fromkeys(racks)) < 2:
-                return Breach(N_("all replicas of block {block} are in rack {rack}"), block=number, rack=racks[0])
+        rack = None
+        for nth in block.places:
+            if rack is None:
+                rack = racks[nth]
+            elif racks[nth] != rack:
+                break
+        else:
+            settled = block.whole and number not in node.map.why and number not in node.map.pending and number not in node.map.awaited
+            if settled and len(block.places) > 1:
+                return Breach(N_("all replicas of block {block} are in rack {rack}"), block=number, rack=rack)
     return None
 
 
@@ -106,17 +114,17 @@ def _logged(world, keeper, client: str, request: int) -> bool:
 @always(N_("Single writer: only one NameNode at a time writes the edit log."), watch=("committed",))
 def one_log(world):
     """What one has written, and counts as safe, no other one has written otherwise."""
-    node, log = world.node, past(world).log
+    node, found = world.node, past(world)
     if node.role != "name_node":
         return None
+    log, looked = found.log, found.looked.get(node.id, 0)
     for txid in range(len(log) + 1, node.committed + 1):
         log[txid] = (node.journal[txid - 1], node.id)
-    looked = past(world).looked.get(node.id, 0)
-    past(world).looked[node.id] = node.committed
-    found = next((txid for txid in range(looked + 1, node.committed + 1) if log[txid][0] != node.journal[txid - 1]), None)
-    if found:
-        return Breach(N_("{node} and {other} wrote different edit log entries at transaction {txid}"),
-                      node=node.id, txid=found, other=log[found][1])
+    found.looked[node.id] = node.committed
+    for txid in range(looked + 1, node.committed + 1):
+        if log[txid][0] != node.journal[txid - 1]:
+            return Breach(N_("{node} and {other} wrote different edit log entries at transaction {txid}"),
+                          node=node.id, txid=txid, other=log[txid][1])
     return None
 
 

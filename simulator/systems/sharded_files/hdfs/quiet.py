@@ -15,7 +15,7 @@ def may_rest(node) -> bool:
     """Whether nobody could tell the difference if this data node did not send its next heartbeats."""
     if node.options.design.heartbeats == "single" or not is_punctual(node):
         return False
-    if node.options.design.stale_ns <= node.options.design.heartbeat_ns:
+    if node.options.design.stale_ns <= node.period_ns:
         return False  # it turns stale between two heartbeats, so each of them is news
     names = node.roster["name_node"]
     return all(_calm(node.cluster.link(node, id), node.cluster.nodes[id]) for id in names)
@@ -30,16 +30,18 @@ def last_heard_ns(cluster, id: str, known_ns: int) -> int:
     node = cluster.nodes[id]
     if not node.rests:
         return known_ns
-    period, delay = node.options.design.heartbeat_ns, node.links[node.roster["name_node"][0]].delay(None)
-    beats = (cluster.now_ns - delay - node.sent_ns) // period
-    return max(known_ns, node.sent_ns + beats * period + delay) if beats >= 0 else known_ns
+    arrived_ns = node.sent_ns + node.links[node.roster["name_node"][0]].delay(None)
+    if arrived_ns > cluster.now_ns:
+        return known_ns
+    last_ns = cluster.now_ns - (cluster.now_ns - arrived_ns) % node.period_ns
+    return last_ns if last_ns > known_ns else known_ns
 
 
 def wake(node) -> None:
     """The data node sends again, as if it had never stopped."""
     if not node.rests:
         return
-    cluster, period = node.cluster, node.options.design.heartbeat_ns
+    cluster, period = node.cluster, node.period_ns
     for id in node.roster["name_node"]:
         cluster.nodes[id].was_heard(node, last_heard_ns(cluster, node.id, 0))
     node.rests = False

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from simulator.engine.actor import Node
 from simulator.engine.clock import S, ns_from_ms
+from simulator.parts.records import replaced
 from simulator.systems.sharded_files.hdfs.messages import BadBlock, BlockData, CopyBlock, NoReplica, Packet, PacketAck, ReadBlock, Replica, Transfer
 
 EXTENSION = 12
@@ -70,7 +71,7 @@ class Storing(Node):
         down = m.nodes[0] if m.nodes else ""
         self.flows[key] = Flow(src, down, not m.mb, not down)
         if down:
-            self.send(down, m._replace(nodes=m.nodes[1:]))
+            self.send(down, replaced(m, {"nodes": m.nodes[1:]}))
             self.set_timer("downstream", patience_ns(self.options, len(m.nodes)), key)
         if m.mb:
             self.set_timer("stored", self._written_in(m.mb), (*key, m.mb, m.last))
@@ -87,14 +88,14 @@ class Storing(Node):
 
     def on_stored_timeout(self, about: tuple) -> None:
         """A packet is on the disk."""
-        *key, mb, last = about
-        block, gen, _seq = key = tuple(key)
+        block, gen, seq, mb, last = about
+        key = block, gen, seq
         replica = self.shelf.get(block)
         if replica is None or replica.gen != gen or replica.whole:
             return
         self.put(Replica(block, gen, round(replica.mb + mb, 3), last))
         if key in self.flows:
-            self.flows[key] = self.flows[key]._replace(stored=True)
+            self.flows[key] = replaced(self.flows[key], {"stored": True})
             self._acknowledge(key)
 
     def on_packet_ack(self, m: PacketAck, _src: str) -> None:
@@ -105,7 +106,7 @@ class Storing(Node):
         self.cancel_timer("downstream", key)
         if m.bad:
             return self.send(self.flows.pop(key).up, m)
-        self.flows[key] = self.flows[key]._replace(passed=True)
+        self.flows[key] = replaced(self.flows[key], {"passed": True})
         self._acknowledge(key)
 
     def on_downstream_timeout(self, key: tuple) -> None:

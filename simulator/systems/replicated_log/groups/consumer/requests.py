@@ -3,6 +3,7 @@
 
 from typing import TypeVar
 
+from simulator.parts.records import replaced
 from simulator.systems.replicated_log.clients.metadata_cache import request_refresh
 from simulator.systems.replicated_log.elision import is_reachable
 from simulator.systems.replicated_log.groups import messages as api
@@ -14,7 +15,7 @@ R = TypeVar("R", bound=api.Request)
 def send_request(consumer: ConsumerState, m: api.Request) -> None:
     """Send a request and track it. Only the response to the latest request of each type is accepted."""
     consumer.counter = max(consumer.counter + 1, consumer.cluster.event)  # unique, even across crashes
-    request = consumer.pending[type(m)] = m._replace(number=consumer.counter)
+    request = consumer.pending[type(m)] = replaced(m, {"number": consumer.counter})
     send(consumer, request)
 
 
