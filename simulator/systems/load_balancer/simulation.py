@@ -334,8 +334,7 @@ class LoadBalancer:
 
     def choose_kernel(self, find: Callable[[Strategy, State], compiled_kernel.CompiledKernel | None] = compiled_kernel.load_kernel) -> None:
         """What is asked of the kernel has changed, or there may be machine code by now, which `find` knows."""
-        deferred = deferral.defers_compiling(self.budget, self.state, 0 if self.interpreted else self._left)  # a run is charged once
-        code = None if deferred else find(self.strategy, self.state)
+        code = None if deferral.defers_compiling(self, self._left) else find(self.strategy, self.state)
         self.interpreted = code is None
         if code is None:
             if compiled.POSSIBLE and self._left > INTERPRETED_AT_MOST:
