@@ -6,6 +6,8 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from playwright.sync_api import expect
 
+import distviz
+from simulator.python_api import stage_process
 from tests.python_api.example_notebooks import executed
 
 FRAMES = "count => new Promise((done) => { const next = () => (count-- ? requestAnimationFrame(next) : done()); next(); })"
@@ -42,3 +44,13 @@ def test_executed_output_plays_inline(browser):
         page.evaluate(FRAMES, 5)
         assert page.evaluate("scrollY") == top
         assert errors == []
+
+
+@pytest.mark.proof
+def test_comparison_starts_although_one_lane_is_decoded_first(browser):
+    output = distviz.compare("one-slow-server", ["round_robin", "least_connections"])._repr_html_()
+    stage_process.stop()
+    with browser.new_context(viewport={"width": 1200, "height": 1400}, offline=True, reduced_motion="no-preference") as context:
+        page = context.new_page()
+        page.set_content(f"<!doctype html>{output}")
+        expect(page.frame_locator("iframe").locator(".transport-now")).to_have_text(re.compile(r"^[1-9]"))

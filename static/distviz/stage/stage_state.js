@@ -99,7 +99,8 @@ export class Desk {
 
   /** True where nothing more is to come after the cursor: some lane ended early, and all of it is here. */
   #over() {
-    return this.lanes.peek().some(({ run, store }) => !isGoing(run) && run.segments <= store.contiguous + 1);
+    const endsEarly = (store) => store.heldUntil(this.cursor.peek()) < this.duration_ns; // a complete lane may just be waiting for another
+    return this.lanes.peek().some(({ run, store }) => !isGoing(run) && run.segments <= store.contiguous + 1 && endsEarly(store));
   }
 
   /** The time up to which every lane can be shown without a gap, from the cursor on. */
