@@ -75,8 +75,8 @@ class Node:
             tail, handler = link.way(type(m))
         event, now, delay = cluster.next_event, cluster.now_ns, link.delay
         cluster.next_event = event + 1
-        arrives = now + delay(link.random)
-        cluster.rows.extend(pack_with_tail(now, arrives, cluster.event, tail))
+        arrives = now + (delay(link.random) if link.fixed_ns is None else link.fixed_ns)
+        cluster.rows += pack_with_tail(now, arrives, cluster.event, tail)
         cluster.bodies.append(m)
         heappush(cluster.heap, (arrives, event, link, m, handler))
 

@@ -14,6 +14,8 @@ def starting(world) -> list[str]:
 class Kinds(dict):
     """Message class -> (its number, the handler of one role). timers: the same by the name of a timer, once it was set."""
 
+    __slots__ = ("timers",)
+
     def __init__(self, handlers: dict):
         super().__init__(handlers)
         self.timers: dict[str, tuple] = {}

@@ -21,8 +21,8 @@ from simulator.engine.rows import (
 from simulator.engine.telling import Telling
 from simulator.engine.timers import Timer
 
-BURST = 4_096
-"""Rows between two times that finished ones are hashed and, where nobody wants them, forgotten."""
+BURST = 512
+"""Rows between two times that finished ones are hashed and, where nobody wants them, forgotten. So few stay in the CPU's cache."""
 
 
 class Cluster(Ledger):
@@ -78,7 +78,7 @@ class Cluster(Ledger):
         node.links, node.timers, node.inbox = {}, {}, []
         node.engine_state, node.hindered, node.random = "up", True, None
         node.handling_ns = node.free_ns = node.held_ns = 0
-        node.disk = Disk(self.setup.fsync_ns, viewed=self.ends is not None)
+        node.disk = Disk(self.setup.fsync_ns, viewed=self.ends is not None and self.let_go is None)
         node.skew_ns, node.drift_ppm = self.setup.clock(self.seed, id)
         node.skew_since_ns = self.now_ns
         node.begin()
@@ -145,7 +145,7 @@ class Cluster(Ledger):
                 self._burst(until_ns)
             except Crashed:
                 self._after(self.node)
-            if self.next_event - self.telling.settled_at > BURST:
+            if self.next_event - self.telling.settled_at > BURST + 2 * len(self.heap):
                 (self.let_go or self.settle)()
         self.now_ns = until_ns
 
@@ -155,9 +155,11 @@ class Cluster(Ledger):
         events = delivered = 0
         fate = FATE - self.base * SIZE
         try:
-            while heap and heap[0][0] <= until_ns and events < BURST:
+            for events in range(1, BURST + 1):
+                if not heap or heap[0][0] > until_ns:
+                    events -= 1
+                    break
                 at, event, what, m, handler = heappop(heap)
-                events += 1
                 if type(what) is Link:
                     node = what.node
                     if stale or node.hindered or what.cut:
@@ -166,7 +168,7 @@ class Cluster(Ledger):
                     delivered += 1
                     self.now_ns, self.event, self.node = at, event, node
                     rows[event * SIZE + fate] = DELIVERED
-                    handler(node, m, what.sender.id)
+                    handler(node, m, what.src)
                 elif stale or what.hindered:
                     self._special(at, event, what, m, handler)
                     continue
@@ -196,7 +198,7 @@ class Cluster(Ledger):
         if self._void(at, event):
             return
         self.now_ns = at
-        mail = what.__class__ is Link
+        mail = type(what) is Link
         node = what.node if mail else what
         if mail and what.cut and self.fate(event) == IN_FLIGHT:
             return self.settled(event, CUT)
@@ -213,7 +215,7 @@ class Cluster(Ledger):
 
     def _void(self, at: int, event: int) -> bool:
         """Whether it was dropped, moved to another time, replaced, or died with its node."""
-        stale = self.stale.pop((at, event), 0)
+        stale = self.stale.pop((at, event), 0) if self.stale else 0
         if stale > 1:
             self.stale[(at, event)] = stale - 1
         return stale > 0 or self.fate(event) not in (IN_FLIGHT, WAITING)
@@ -234,8 +236,8 @@ class Cluster(Ledger):
         if self.fate(event) == WAITING:
             self.put_at(event, self.now_ns)
         self.settled(event, DELIVERED)
-        if what.__class__ is Link:
-            handler(node, m, what.sender.id)
+        if type(what) is Link:
+            handler(node, m, what.src)
         else:
             del node.timers[m]
             if m is BIRTH:
@@ -272,10 +274,10 @@ class Cluster(Ledger):
     def on_its_way(self, link: Link, m, cause: int, fate: int = IN_FLIGHT) -> int:
         """One more message on its way, or lost on it; its number."""
         kind, now_ns = type(m), self.now_ns
-        tail, handler = link.ways.get(kind) or link.way(kind)
+        tail, handler = link.ways[kind] if kind in link.ways else link.way(kind)
         arrives = link.arrival_ns(now_ns, kind, m)
         event, self.next_event = self.next_event, self.next_event + 1
-        self.rows.extend(pack_with_tail(now_ns, arrives, cause, tail))
+        self.rows += pack_with_tail(now_ns, arrives, cause, tail)
         self.bodies.append(m)
         if fate == IN_FLIGHT:
             heappush(self.heap, (arrives, event, link, m, handler))
@@ -283,9 +285,7 @@ class Cluster(Ledger):
             self.settled(event, fate)
         return event
 
-    def persist(self, node: Node, fields: tuple[str, ...], force: bool, then: tuple) -> None:
-        """See Node.persist."""
-        persist(self, node, fields, force, then)
+    persist = persist
 
     def later(self, at_ns: int, run) -> None:
         """Have the engine itself do something: run() at `at_ns`."""
@@ -299,6 +299,8 @@ class Cluster(Ledger):
     def reach(self, node: Node, point: str, chance: float, restart_after_ns: int | None) -> None:
         """See Node.reach."""
         assert point in self.facts.points, f"{point} is not one of the system's points"
+        if not chance and not self.armed:
+            return
         by_chance = chance and dice(self.seed, f"reach/{node.id}/{point}/{self.event}").random() < chance
         if not by_chance and not self.armed.pop((node.id, point), False):
             return

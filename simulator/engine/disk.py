@@ -31,7 +31,7 @@ class Disk:
         """These fields are on the disk now."""
         if self.history is not None:
             self.history.append((now_ns, self.holds, values))
-        self.holds = {**self.holds, **values}
+        self.holds = self.holds | values
 
     def crash(self) -> None:
         """What had not been written is lost, and so is what waited for it."""
@@ -47,7 +47,7 @@ class Disk:
         self.holds = {}
 
 
-def persist(cluster, node, fields: tuple[str, ...], force: bool, then: tuple) -> None:
+def persist(cluster, /, node, fields: tuple[str, ...], force: bool, then: tuple) -> None:
     """Write `fields` of `node` to its disk; see Node.persist. then: (name of the handler or "", about)."""
     disk, state, values = node.disk, node.__dict__, {}
     for field in fields:
@@ -56,7 +56,7 @@ def persist(cluster, node, fields: tuple[str, ...], force: bool, then: tuple) ->
         return _lazily(cluster, node, fields, values)
     cluster.counts.forced += 1
     if disk.buffer:
-        values, disk.buffer = {**disk.buffer, **values}, {}
+        values, disk.buffer = disk.buffer | values, {}
     done_ns = (disk.free_ns if disk.free_ns > cluster.now_ns else cluster.now_ns) + disk.fsync_ns
     cluster.telling.write(cluster, node, fields, True, done_ns)
     if done_ns > cluster.now_ns or disk.pending:  # never before an older write that ends at this very moment
@@ -80,7 +80,7 @@ def _lazily(cluster, node, fields: tuple[str, ...], values: dict) -> None:
     if not disk.buffer:
         pending = disk.pending
         cluster.later(done_ns, lambda: _flush(cluster, disk, pending))
-    disk.buffer = {**disk.buffer, **values}
+    disk.buffer |= values
     cluster.telling.write(cluster, node, fields, False, done_ns)
 
 

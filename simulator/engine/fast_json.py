@@ -4,6 +4,7 @@ Whatever orjson refuses or might write differently goes to `trace.lines`. Two di
 Enum by value, and NaN or infinity as null. So only systems that declare `plain_values` use it.
 """
 
+import re
 from collections.abc import Callable
 from typing import cast
 
@@ -16,7 +17,8 @@ Change = tuple[int, str, str, int, object, int]
 """A row of the table `changes`: (at_ns, node, field, kind of edit, value or edit, event)."""
 
 OPTIONS = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS
-DIGITS_AS_ZERO = bytes.maketrans(b"123456789", b"000000000")
+EXPONENT = re.compile(rb"-(?<=\de-)" if orjson.dumps(1e16) == b"1e+16" else rb"e(?<=\de)")
+"""Finds a float whose exponent `json` may write differently: a negative one, or any with older versions of orjson."""
 
 _exact_tuple = cast("Callable[[object], object]", ().__add__)
 """Turns a NamedTuple into a tuple without running Python code, and refuses everything else."""
@@ -25,14 +27,21 @@ _exact_tuple = cast("Callable[[object], object]", ().__add__)
 def fast_lines(rows: list[Change] | list[dict[str, object]]) -> bytes:
     """The same as `lines(rows)`."""
     try:
+        text = orjson.dumps(rows, _exact_tuple, OPTIONS)
+    except TypeError:
         prepared = [row if type(row) is not tuple or type(row[4]) is not dict else _with_string_keys(row, row[4]) for row in rows]
         try:
-            text = orjson.dumps(prepared, _exact_tuple, OPTIONS)
-        except TypeError:
-            text = orjson.dumps(prepared, _converted, OPTIONS)
-    except TypeError:  # an inner dict has a key that is not a string, or an integer has more than 64 bits
-        return lines(rows)
+            text = _encoded(prepared)
+        except TypeError:  # an inner dict has a key that is not a string, or an integer has more than 64 bits
+            return lines(rows)
     return lines(rows) if _may_differ(text) else text[1:-1] + b","
+
+
+def _encoded(rows: object) -> bytes:
+    try:
+        return orjson.dumps(rows, _exact_tuple, OPTIONS)
+    except TypeError:
+        return orjson.dumps(rows, _converted, OPTIONS)
 
 
 def _with_string_keys(row: Change, value: dict[object, object]) -> object:
@@ -53,4 +62,4 @@ def _converted(value: object) -> object:
 
 def _may_differ(text: bytes) -> bool:
     """Whether the text may hold a character that `json` escapes, or a float that `json` writes with an exponent."""
-    return not text.isascii() or b"\x7f" in text or b"0.0000" in text or b"0e" in text.translate(DIGITS_AS_ZERO)
+    return not text.isascii() or b"\x7f" in text or (b"." in text and b".0000" in text) or EXPONENT.search(text) is not None

@@ -89,10 +89,13 @@ def _log(before: Log, after: Log) -> Edit:
 
 def _items(before: tuple[object, ...], after: tuple[object, ...]) -> Edit:
     """At most two splices: a dropped prefix, and one replaced range."""
+    if after[:len(before)] == before:  # the usual case: it has grown
+        grown = after[len(before):]
+        return (WHOLE, after) if 2 * len(grown) > len(after) else (ITEMS, ((len(before), 0, grown),) if grown else ())
     start = before.index(after[0]) if before[0] is not after[0] and after[0] in before else 0
     kept = before[start:] if start else before
     same = _common_prefix(kept, after)
-    end = min(len(kept), len(after)) - same
+    end = (len(kept) if len(kept) < len(after) else len(after)) - same
     tail = _common_prefix(kept[:-end - 1:-1], after[:-end - 1:-1]) if end else 0
     came = after[same:len(after) - tail]
     if 2 * len(came) > len(after):
@@ -105,7 +108,7 @@ def _items(before: tuple[object, ...], after: tuple[object, ...]) -> Edit:
 
 def _common_prefix(first: tuple[object, ...], other: tuple[object, ...]) -> int:
     """The length of the common prefix. It bisects, because slices of tuples compare fast."""
-    low, high = 0, min(len(first), len(other))
+    low, high = 0, len(first) if len(first) < len(other) else len(other)
     if first[:high] == other[:high]:
         return high
     while low < high:

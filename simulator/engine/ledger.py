@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from simulator.engine.rows import AT, CUT, DELIVERED, DOWN, DROPPED, FATE, IN_FLIGHT, LOST, MESSAGE, SIZE, WAITING, pack
+from simulator.engine.rows import AT, CUT, DELIVERED, DOWN, DROPPED, FATE, IN_FLIGHT, LOST, MESSAGE, SIZE, WAITING, WHAT, pack
 
 COUNTED = {DELIVERED: "delivered", LOST: "lost", CUT: "cut", DOWN: "down", DROPPED: "dropped"}
 
@@ -49,7 +49,7 @@ class Ledger:
         event = self.next_event
         self.next_event = event + 1
         self.others += what != MESSAGE
-        self.rows.extend(pack(self.now_ns, at_ns, self.event if cause is None else cause, src, dst, kind, IN_FLIGHT, what))
+        self.rows += pack(self.now_ns, at_ns, self.event if cause is None else cause, src, dst, kind, IN_FLIGHT, what)
         self.bodies.append(None)
         return event
 
@@ -61,10 +61,8 @@ class Ledger:
         """Write a row's fate, and count it where it is a message."""
         place = (event - self.base) * SIZE
         self.rows[place + FATE] = fate
-        if self.rows[place + FATE + 1] == MESSAGE:
-            name = COUNTED.get(fate)
-            if name:
-                setattr(self.counts, name, getattr(self.counts, name) + 1)
+        if fate in COUNTED and self.rows[place + WHAT] == MESSAGE:
+            setattr(self.counts, COUNTED[fate], getattr(self.counts, COUNTED[fate]) + 1)
         if self.ends is not None and fate != DELIVERED:
             if fate == WAITING:
                 self.came.setdefault(event, self.now_ns)

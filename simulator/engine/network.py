@@ -48,7 +48,14 @@ class Network:
 
 def constant(ns: int) -> Callable:
     """Always the same delay."""
-    return lambda _random: ns
+    def draw(_random):
+        return ns
+
+    draw.fixed_ns = ns
+    return draw
+
+
+NO_DELAY = constant(0)
 
 
 def uniform(minimum_ns: int, maximum_ns: int) -> Callable:
@@ -87,19 +94,20 @@ class Link:
     """One direction between two nodes.
 
     kinds: message class -> (its number, the handler at the far end). ways: the same for messages that were sent,
-    -> (the last columns of a row in flight, the handler).
+    -> (the last columns of a row in flight, the handler). fixed_ns: what `delay` always gives, or None.
     """
 
-    __slots__ = ("_size", "_wire_ns", "busy_ns", "cut", "delay", "duplicate", "extra_ns", "fifo", "kinds", "last_ns", "loss", "network",
-                 "node", "random", "sender", "special", "ways")
+    __slots__ = ("_dice", "_seed", "_size", "_wire_ns", "busy_ns", "cut", "delay", "duplicate", "extra_ns", "fifo", "fixed_ns", "kinds",
+                 "last_ns", "loss", "network", "node", "random", "sender", "special", "src", "ways")
 
     def __init__(self, sender, node, network: Network, seed: int, cut: bool):
         if network.between:
             network = network.between.get((sender.role, node.role), network)
-        self.sender, self.node, self.network = sender, node, network
+        self.sender, self.src, self.node, self.network = sender, sender.id, node, network
         self.kinds, self.ways = node.kinds, {}
-        self.delay = constant(0) if sender is node else network.delay
-        self.random = dice(seed, f"link/{sender.id}->{node.id}").random
+        self.delay = NO_DELAY if sender is node else network.delay
+        self.fixed_ns = getattr(self.delay, "fixed_ns", None)
+        self._seed, self._dice, self.random = seed, None, self._first_random
         self.cut = cut
         self.extra_ns = self.busy_ns = self.last_ns = self._size = self._wire_ns = 0
         itself = sender is node
@@ -108,11 +116,17 @@ class Link:
         self.fifo = network.fifo and not itself
         self.judge()
 
+    def _first_random(self) -> float:
+        """Seeding a stream takes as long as several messages, and many links never draw."""
+        if self._dice is None:
+            self._dice = self.random = dice(self._seed, f"link/{self.src}->{self.node.id}").random
+        return self._dice()
+
     def way(self, message: type) -> tuple:
         """The entry of `ways` for a message class that was not sent before."""
         kind, handler = self.kinds[message]
-        self.ways[message] = pack_tail(self.sender.index, self.node.index, kind, IN_FLIGHT, MESSAGE), handler
-        return self.ways[message]
+        found = self.ways[message] = pack_tail(self.sender.index, self.node.index, kind, IN_FLIGHT, MESSAGE), handler
+        return found
 
     def throttle(self, bandwidth: float) -> None:
         """What leaves from now on has so many bytes a second."""
@@ -134,7 +148,7 @@ class Link:
 
     def arrival_ns(self, leaves_ns: int, message: type | None = None, m=None) -> int:
         """When message `m` of this class that leaves at `leaves_ns` arrives, all options considered."""
-        network, delay = self.network, self.delay
+        network = self.network
         if network.bandwidth and self.sender is not self.node:
             sized = network.sized
             size = network.size if sized is None else sized(m)
@@ -145,8 +159,10 @@ class Link:
                 leaves_ns = BUSY_AT_MOST_NS
             self.busy_ns = leaves_ns
         if network.legs and self.sender is not self.node:
-            delay = network.legs.get(message, delay)
-        arrives = leaves_ns + delay(self.random)
+            arrives = leaves_ns + network.legs.get(message, self.delay)(self.random)
+        else:
+            delay = self.delay
+            arrives = leaves_ns + (delay(self.random) if self.fixed_ns is None else self.fixed_ns)
         if self.extra_ns:
             arrives += self.extra_ns
         if network.reorder and self.random() < network.reorder:

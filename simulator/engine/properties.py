@@ -16,6 +16,7 @@ class Property:
     when: (dotted path of the Config, values): promised only where the option has one of them; None: always.
     started: asked only while no node has yet to start. Otherwise it is asked from the first change on, when the
     fields of others may still be as their `begin` left them (nodes start one by one, and again after a crash).
+    ended: of "operations", asked only when one has ended and not when it begins.
     """
 
     key: str
@@ -25,6 +26,7 @@ class Property:
     always: bool
     when: tuple[str, tuple[str, ...]] | None = None
     started: bool = False
+    ended: bool = False
 
     def applies(self, options) -> bool:
         """Whether a run with this Config is held to it."""
@@ -44,12 +46,12 @@ class Breach:
 
 
 def always(sentence: str, watch: tuple[str, ...], when: tuple[str, tuple[str, ...]] | None = None,
-           started: bool = False) -> Callable[[Callable], Property]:
+           started: bool = False, ended: bool = False) -> Callable[[Callable], Property]:
     """Make the decorated function the check of a promise that must never be broken."""
-    return lambda check: Property(check.__name__, sentence, watch, check, True, when, started)
+    return lambda check: Property(check.__name__, sentence, watch, check, True, when, started, ended)
 
 
 def sometimes(sentence: str, watch: tuple[str, ...], when: tuple[str, tuple[str, ...]] | None = None,
-              started: bool = False) -> Callable[[Callable], Property]:
+              started: bool = False, ended: bool = False) -> Callable[[Callable], Property]:
     """Make the decorated function the check of something that must come about in some run."""
-    return lambda check: Property(check.__name__, sentence, watch, check, False, when, started)
+    return lambda check: Property(check.__name__, sentence, watch, check, False, when, started, ended)

@@ -59,6 +59,8 @@ class Recording:
         if self._passing:
             self._let_go()
             self._passing, self._cluster.let_go = False, None
+            for node in self._cluster.ordered:
+                node.disk.history = []
         if self.next_ns == NEVER and now_ns < self._cut.duration_ns:
             self.next_ns = min(now_ns + self._cut.sample_ns, self._cut.duration_ns)
             self._before, self._latencies = self._counts(), len(self._cluster.telling.latencies_ns)
@@ -115,6 +117,8 @@ class Recording:
 
     def pass_over(self) -> None:
         """Nobody wants the tables of this window, nor any before the next keyframe: many are let go at a time."""
+        for node in () if self._passing else self._cluster.ordered:
+            node.disk.history = None
         self._passing, self._samples, self.next_ns = True, [], NEVER
         self._cluster.let_go = self._let_go
         self.gauges.close()
@@ -128,12 +132,11 @@ class Recording:
         cluster.telling.trace.take()
         cluster.telling.display.skip()
         fates = cluster.rows[(self._first - cluster.base) * SIZE + FATE::SIZE]
-        self._carried = [number for number in self._carried if cluster.fate(number) in (IN_FLIGHT, WAITING)] + [
+        rows, offset = cluster.rows, FATE - cluster.base * SIZE
+        self._carried = [number for number in self._carried if rows[number * SIZE + offset] in (IN_FLIGHT, WAITING)] + [
             self._first + found.start() for found in UNSETTLED.finditer(fates)]
         self._first = cluster.next_event
         cluster.telling.values = []
-        for node in cluster.ordered:
-            node.disk.history.clear()
         self._forget_ends()
         cluster.forget(min(self._carried[0] if self._carried else self._first, cluster.telling.hashed))
 
@@ -174,9 +177,11 @@ class Recording:
 
     def _forget_ends(self) -> None:
         """What is over is not asked for again; what waits still is."""
-        cluster, carried = self._cluster, set(self._carried)
+        cluster = self._cluster
         cluster.ends.clear()
-        cluster.came = {event: at_ns for event, at_ns in cluster.came.items() if event in carried}
+        if cluster.came:
+            carried = set(self._carried)
+            cluster.came = {event: at_ns for event, at_ns in cluster.came.items() if event in carried}
 
     def _timers(self, entries: list[tuple]) -> dict:
         """At most as many as messages, the first ones; `end_ns`: when it went off, was cancelled or died, NaN while it is set."""

@@ -21,7 +21,8 @@ from simulator.engine.usual_changes import UsualChanges, usual_changes
 
 IS_MESSAGE = bytes(what == MESSAGE for what in range(256))
 """For each `what` of a row, whether it is a message."""
-OPERATIONS = ("operations",)
+OPERATIONS, INVOKED = ("operations",), ("operations", "")
+"""What changes when an operation ends, and when it begins."""
 
 
 class Operation:
@@ -39,18 +40,6 @@ class Operation:
         return {"id": self.id, "client": self.client, "f": self.f, "key": key if type(key) in SCALARS else plain(key),
                 "value": value if type(value) in SCALARS else plain(value), "invoked_ns": self.invoked_ns, "completed_ns": self.completed_ns,
                 "outcome": self.outcome, "result": result if type(result) in SCALARS else plain(result)}
-
-
-class _Watchers(dict):
-    """Names of fields that change together -> those of `properties` that watch one of them."""
-
-    def __init__(self, properties: tuple[Property, ...]):
-        super().__init__()
-        self.properties = properties
-
-    def __missing__(self, names: tuple[str, ...]) -> list[Property]:
-        found = self[names] = [one for one in self.properties if any(name in names for name in one.watch)]
-        return found
 
 
 class Telling:
@@ -76,6 +65,7 @@ class Telling:
         self._changes: list[tuple] = []
         self.values: list = []  # the whole value of each row of changes that holds only an edit, until the rows are taken
         self._usual: dict[object, UsualChanges] = {}  # by node
+        self._layouts = cache.setdefault(("layouts", trace is not None), {})
         self._postponed: dict[str, Property] = {}  # to be asked once every node has started
         self.hashed = 0  # rows before this one are in the digest
         self.settled_at = 0
@@ -85,29 +75,35 @@ class Telling:
 
     def begun(self, node) -> None:
         """`node` has the fields with which it starts, or starts again."""
-        self._usual[node] = usual_changes(self._cache.setdefault("layouts", {}), tuple(node.__dict__))
+        self._usual[node] = usual_changes(self._layouts, tuple(node.__dict__), self.trace is not None)
 
     def changed(self, world, node, handler=None) -> None:
         """Note which fields of `node` changed, and ask the properties that watch them. handler: the one that has run, if known."""
-        state, seen, traced = node.__dict__, node.seen, self.trace is not None
-        names = ()
+        state, seen, changes, names = node.__dict__, node.seen, self._changes, ()
         try:
-            for name in self._usual[node].by_handler[handler]:
+            for name, recorded in self._usual[node].by_handler[handler]:
                 if state[name] is not seen[name] and (value := state[name]) != (old := seen[name]):
                     names += (name,)
                     seen[name] = value
-                    if traced and name[0] != "_":
-                        kind, what = edit(old, value) if type(value) in EDITABLE else (WHOLE, value)
-                        self._changes.append((world.now_ns, node.id, name, kind, what, world.event))
-                        if kind != WHOLE:
-                            self.values.append(value)
+                    if not recorded:
+                        continue
+                    if type(value) not in EDITABLE:
+                        changes.append((world.now_ns, node.id, name, WHOLE, value, world.event))
+                        continue
+                    kind, what = edit(old, value)
+                    changes.append((world.now_ns, node.id, name, kind, what, world.event))
+                    if kind != WHOLE:
+                        self.values.append(value)
         except KeyError:  # the handler runs for the first time, or has deleted a field
             pass
         if not names or state != seen:
             names = self._changed_unusually(world, node, handler, names)
         node.seen = state.copy()
         self.revision += 1
-        watching = self._plans[names]
+        try:
+            watching = self._plans[names]
+        except KeyError:
+            watching = self._plan(names)
         if watching:
             self._look(world, node, watching)
 
@@ -140,16 +136,20 @@ class Telling:
 
     def ask(self, world, node, names: tuple[str, ...]) -> None:
         """Ask the properties that watch one of `names`, in the order of their declaration."""
-        watching = self._plans[names]
+        watching = self._plans[names] if names in self._plans else self._plan(names)
         if watching:
             self._look(world, node, watching)
 
-    def _planned(self, properties: tuple[Property, ...]) -> "_Watchers":
+    def _plan(self, names: tuple[str, ...]) -> list[Property]:
+        """The properties that watch one of these fields, which change together."""
+        changed = set(names)
+        self._plans[names] = [one for one in self._asked if not changed.isdisjoint(one.watch) and not (one.ended and names == INVOKED)]
+        return self._plans[names]
+
+    def _planned(self, properties: tuple[Property, ...]) -> dict[tuple[str, ...], list[Property]]:
         """The plans by names of fields, where these properties are asked; worked out once for all runs."""
-        key = ("plans", tuple([one.key for one in properties]))
-        if key not in self._cache:
-            self._cache[key] = _Watchers(properties)
-        return self._cache[key]
+        self._asked = properties
+        return self._cache.setdefault(("plans", tuple([one.key for one in properties])), {})
 
     def catch_up(self, world, node) -> None:
         """Ask the properties that waited for nodes to start, if all have."""
@@ -162,9 +162,9 @@ class Telling:
             if one.started and world.unborn:
                 self._postponed[one.key] = one
                 continue
-            world.node = node
+            world.node, check = node, one.check
             try:
-                found = one.check(world)
+                found = check(world)
             except Exception as error:
                 note_property(error, world, one)
                 raise
@@ -176,7 +176,7 @@ class Telling:
         if not one.always:
             if found:
                 self.reached[one.key] = world.now_ns
-                self._plans = self._planned(tuple([other for other in self._plans.properties if other.key != one.key]))
+                self._plans = self._planned(tuple([other for other in self._asked if other is not one]))
                 self._row("reached", {"at_ns": world.now_ns, "property": one.key})
         elif one.key not in self.breaches:  # it is asked on, for its ghost must go on
             if not hasattr(found, "template"):
@@ -225,7 +225,7 @@ class Telling:
         operation = Operation(len(self.operations), node.id, f, key, value, world.now_ns)
         self.operations.append(operation)
         self.open[operation.id] = operation
-        self._about(world, node, operation)
+        self._about(world, node, operation, INVOKED)
         return operation.id
 
     def complete(self, world, number: int, outcome: str, result) -> None:
@@ -239,15 +239,15 @@ class Telling:
         if self.trace is not None:
             self.trace.row("operations", operation.row())
             self.revision += 1
-        self._about(world, world.nodes[operation.client], operation)
+        self._about(world, world.nodes[operation.client], operation, OPERATIONS)
 
     def abandon(self, world, node) -> None:
         """The client crashed: nobody will know what became of its operations."""
         for number in [number for number, operation in self.open.items() if operation.client == node.id]:
             self.complete(world, number, "info", None)
 
-    def _about(self, world, node, operation: Operation) -> None:
-        watching = self._plans[OPERATIONS]
+    def _about(self, world, node, operation: Operation, names: tuple) -> None:
+        watching = self._plans[names] if names in self._plans else self._plan(names)
         if watching:
             world.operation = operation
             self._look(world, node, watching)
@@ -276,11 +276,11 @@ class Telling:
         if self._changes:
             self._flush()
         start = max(self.hashed, world.base)
+        if start == world.next_event or world.fate(start) in (IN_FLIGHT, WAITING):
+            return
         fates = world.rows[(start - world.base) * SIZE + FATE::SIZE]
         ends = [place for place in (fates.find(IN_FLIGHT), fates.find(WAITING)) if place >= 0]
         count = min(ends, default=len(fates))
-        if not count:
-            return
         self.hashed = start + count
         begin = (start - world.base) * SIZE
         self._sent.update(_kinds(world.rows, begin, begin + count * SIZE))

@@ -12,6 +12,7 @@ from simulator.engine.trace import Trace
 
 IS_MESSAGE: bytes
 OPERATIONS: tuple[str]
+INVOKED: tuple[str, str]
 
 class _BreachRow(TypedDict):
     at_ns: int

@@ -40,7 +40,7 @@ def set_timer(node: Node, name: str, after_ns: int, about: Hashable = None) -> N
     cluster, timers, key = node.cluster, node.timers, (name, about)
     now_ns = cluster.now_ns
     if key in timers:
-        _due_ns, event = timers.pop(key)
+        event = timers.pop(key).event
         cluster.rows[(event - cluster.base) * SIZE + FATE] = CANCELLED
         if cluster.ends is not None:
             cluster.ends[event] = now_ns
@@ -48,11 +48,14 @@ def set_timer(node: Node, name: str, after_ns: int, about: Hashable = None) -> N
         _arm(node, key, clock_of(node) + after_ns)
         return
     # The rest is `_put`, written out: a call would add a fifth to the time.
-    kind, handler = node.kinds.timers.get(name) or _kind(node, name)
+    try:
+        kind, handler = node.kinds.timers[name]
+    except KeyError:
+        kind, handler = _kind(node, name)
     event, at_ns, index = cluster.next_event, now_ns + after_ns, node.index
     cluster.next_event = event + 1
     cluster.others += 1
-    cluster.rows.extend(pack(now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER))
+    cluster.rows += pack(now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER)
     cluster.bodies.append(about)
     timers[key] = _new(Timer, (at_ns + node.skew_ns, event))
     heappush(cluster.heap, (at_ns, event, node, key, handler))

@@ -9,25 +9,30 @@ MAX_LAYOUTS = 500
 
 
 class UsualChanges:
-    """For nodes that start with the same `fields`: by handler, those that it has changed so far, in the order of `fields`."""
+    """For nodes that start with the same fields. by_handler: the fields that it has changed so far, in their order.
 
-    __slots__ = ("by_handler", "fields")
+    Each comes with whether the trace records it.
+    """
 
-    def __init__(self, fields: tuple[str, ...]) -> None:
-        self.fields = fields
-        self.by_handler: dict[Callable[..., None], tuple[str, ...]] = {}
+    __slots__ = ("_fields", "_traced", "by_handler")
+
+    def __init__(self, fields: tuple[str, ...], traced: bool) -> None:
+        self._fields, self._traced = fields, traced
+        self.by_handler: dict[Callable[..., None], list[tuple[str, bool]]] = {}
 
     def learn(self, handler: Callable[..., None], changed: Iterable[str]) -> None:
         """Add to the handler's fields. One that a node has created after its start has no fixed position, and is left out."""
-        known = {*self.by_handler.get(handler, ()), *changed}
-        self.by_handler[handler] = tuple(filter(known.__contains__, self.fields))
+        new = [name for name in changed if name in self._fields]
+        if new:
+            known = {*new, *dict(self.by_handler.get(handler, ()))}
+            self.by_handler[handler] = [(name, self._traced and name[0] != "_") for name in self._fields if name in known]
 
 
-def usual_changes(layouts: dict[tuple[str, ...], UsualChanges], fields: tuple[str, ...]) -> UsualChanges:
+def usual_changes(layouts: dict[tuple[str, ...], UsualChanges], fields: tuple[str, ...], traced: bool) -> UsualChanges:
     """The entry of `layouts` for a node that starts with these fields."""
     found = layouts.get(fields)
     if found is None:
         if len(layouts) >= MAX_LAYOUTS:
             layouts.clear()
-        found = layouts[fields] = UsualChanges(fields)
+        found = layouts[fields] = UsualChanges(fields, traced)
     return found

@@ -37,15 +37,12 @@ class History:
         self.after = [After({}, 0)]
         self.promised, self.voted, self.counted = {}, set(), {}
         self.latest: dict[str, int] = {}
-        self.clash = self._votes = self._log = None
+        self.clash = self.holds = self.log = None
 
     def see(self, node) -> None:
         """Take note of what `node` has accepted (as its disk holds it) and knows to be decided."""
-        votes, log = node.disk.holds.get("accepted"), node.log
-        if votes is self._votes and log is self._log:
-            return  # several properties ask about one event
-        self._votes, self._log = votes, log
-        votes = votes or {}
+        self.holds, self.log = holds, log = node.disk.holds, node.log
+        votes = holds.get("accepted") or {}
         before = self.seen_votes.get(node.id, {})
         if votes is not before:
             self.seen_votes[node.id] = votes
@@ -60,6 +57,8 @@ class History:
 
     def state(self, slot: int) -> After | None:
         """What there is after `slot`; None where an earlier slot is not decided yet."""
+        if slot < len(self.after):
+            return self.after[slot]
         while len(self.after) <= slot and len(self.after) in self.decided:
             self._execute(len(self.after), self.decided[len(self.after)])
         return self.after[slot] if slot < len(self.after) else None
@@ -87,9 +86,9 @@ class History:
 
 def history(world) -> History:
     """The history, with what the node of this event has added."""
-    found = world.ghost.get("history") or _history(world)
-    if isinstance(world.node, Server):
-        found.see(world.node)
+    found, node = world.ghost.get("history") or _history(world), world.node
+    if node.role == "server" and (node.log is not found.log or node.disk.holds is not found.holds):  # several ask about one event
+        found.see(node)
     return found
 
 

@@ -62,7 +62,7 @@ def leader_completeness(world):
                   node=world.node.id, term=world.node.term, index=lost[0], old=lost[1])
 
 
-@always(N_("Durability: an acknowledged write is never lost."), watch=("standing", "operations"))
+@always(N_("Durability: an acknowledged write is never lost."), watch=("standing", "operations"), ended=True)
 def no_acknowledged_write_lost(world):
     past, operation = history(world), world.operation
     if operation is not None:

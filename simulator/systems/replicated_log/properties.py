@@ -101,7 +101,7 @@ def _differs(replica: Replica, known: list[Batch]) -> Batch | None:
 
 
 @always(N_("Durability: a new leader has every record that was acknowledged with acks=all, unless the election was unclean."),
-        watch=("leads", "operations"))
+        watch=("leads", "operations"), ended=True)
 def acknowledged_records_stay(world: World[Config]) -> Breach | None:
     history, operation = history_of(world), world.operation
     if operation is not None:

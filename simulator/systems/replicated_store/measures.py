@@ -65,7 +65,8 @@ AGE_TITLES = {
 
 def share_stale(ages: list[tuple[int, int]], from_ms: float, until_ms: float) -> float | None:
     """Of reads that began so long after the last write of their key was acknowledged, the share that missed it."""
-    within = [stale for age, stale in ages if from_ms * 1e6 <= age < until_ms * 1e6]
+    from_ns, until_ns = from_ms * 1e6, until_ms * 1e6
+    within = [stale for age, stale in ages if from_ns <= age < until_ns]
     return sum(within) / len(within) if within else None
 
 

@@ -182,11 +182,16 @@ class Member(Replica):
         if has is None or has + 1 < first:
             store, sessions = tuple(sorted(self.store.items())), tuple(sorted(self.sessions.items()))
             return self.send(follower, Transfer(self.epoch, self.at, store, sessions))
-        trim = self.safe
-        for id in self.followers():
-            if self.acked.get(id, 0) < trim:
-                trim = self.acked.get(id, 0)
+        trim = self._nobody_lacks()
         self.send(follower, Ship(self.epoch, has + 1, tuple([change for change in self.log if change.seq > has]), trim))
+
+    def _nobody_lacks(self) -> int:
+        """The last update that is safe and that all followers have."""
+        lowest = self.safe
+        for id in self.followers():
+            if self.acked.get(id, 0) < lowest:
+                lowest = self.acked.get(id, 0)
+        return lowest
 
     def on_resend_timeout(self) -> None:
         """Send again what followers have not acknowledged, and tell the master again of recruits."""
@@ -202,12 +207,12 @@ class Member(Replica):
         """Updates of the epoch that it follows, in their order."""
         if m.epoch != self.epoch or m.epoch != self.following:
             return
-        fresh = tuple(change for change in m.changes if change.seq > self.seq)
+        fresh = [change for change in m.changes if change.seq > self.at[1]]
         if fresh and fresh[0].seq == self.seq + 1:
-            self._take(fresh)
+            self._take(tuple(fresh))
             for follower in self.followers():
                 self._ship(follower)
-        self.log = tuple(change for change in self.log if change.seq > m.trim)
+        self.log = tuple([change for change in self.log if change.seq > m.trim])
         self._advance()
         self.send(src, Shipped(m.epoch, self.seq, self.safe))
 
@@ -247,9 +252,8 @@ class Member(Replica):
         if self.answers() and (self.safe > before or self.reads):
             self._answer(before)
         if self.is_first() or not self.followers() and self.answers():
-            nobody_lacks = min([self.safe, *(self.acked.get(id, 0) for id in self.followers())])
-            if self.log and self.log[0].seq <= nobody_lacks:
-                self.log = tuple(change for change in self.log if change.seq > nobody_lacks)
+            if self.log and self.log[0].seq <= (nobody_lacks := self._nobody_lacks()):
+                self.log = tuple([change for change in self.log if change.seq > nobody_lacks])
         return self.safe > before
 
     def _answer(self, before: int) -> None:
@@ -257,6 +261,8 @@ class Member(Replica):
             if before < change.seq <= self.safe:
                 tag = Tag(change.epoch, "", change.seq)
                 self.send(change.client, Answer(change.number, True, None, tag, self.view.epoch, copies=self.copies()))
+        if not self.reads:
+            return
         ready = [m for seq, m in self.reads if seq <= self.safe]
         self.reads = tuple((seq, m) for seq, m in self.reads if seq > self.safe)
         for m in ready:

@@ -11,7 +11,6 @@ from functools import lru_cache
 from simulator.parts.hashing import fingerprint
 
 LEAVES = 16
-EMPTY = fingerprint("")
 
 
 @lru_cache(maxsize=4096)
@@ -25,22 +24,34 @@ def tree(states: Mapping[str, object]) -> dict[int, int]:
     texts: dict[int, list[str]] = {}
     for key in sorted(states):
         texts.setdefault(leaf_of(key), []).append(f"{key}={states[key]!r}")
-    hashes = {leaf: fingerprint("\n".join(texts[leaf])) if leaf in texts else EMPTY for leaf in range(LEAVES, 2 * LEAVES)}
+    hashes = _EMPTY.copy()
+    for leaf, lines in texts.items():
+        hashes[leaf] = fingerprint("\n".join(lines))
+    for node in sorted({leaf >> up for leaf in texts for up in range(1, LEAVES.bit_length())}, reverse=True):
+        hashes[node] = _parent(hashes[2 * node], hashes[2 * node + 1])
+    return hashes
+
+
+@lru_cache(maxsize=1024)  # most subtrees are unchanged since the last tree
+def _parent(left: int, right: int) -> int:
+    return fingerprint(f"{left}/{right}")
+
+
+def _empty() -> dict[int, int]:
+    hashes = dict.fromkeys(range(LEAVES, 2 * LEAVES), fingerprint(""))
     for node in range(LEAVES - 1, 0, -1):
         hashes[node] = _parent(hashes[2 * node], hashes[2 * node + 1])
     return hashes
 
 
-@lru_cache(maxsize=1024)  # most subtrees are empty, or unchanged since the last tree
-def _parent(left: int, right: int) -> int:
-    return fingerprint(f"{left}/{right}")
+_EMPTY = _empty()
 
 
 def differing(own: Mapping[int, int], told: Iterable[tuple[int, int]]) -> tuple[int, ...]:
     """The nodes that another tree has other hashes for."""
-    return tuple(node for node, hashed in told if own[node] != hashed)
+    return tuple([node for node, hashed in told if own[node] != hashed])
 
 
 def below(own: Mapping[int, int], nodes: Iterable[int]) -> tuple[tuple[int, int], ...]:
     """(number, hash) of the children of inner nodes."""
-    return tuple((child, own[child]) for node in nodes for child in (2 * node, 2 * node + 1))
+    return tuple([(child, own[child]) for node in nodes for child in (2 * node, 2 * node + 1)])

@@ -36,7 +36,8 @@ def reads_are_fresh(world):
 
 
 @always(N_("Causal consistency (checked only for designs with this guarantee): a client never reads a version older than one in its "
-           "causal past. The causal past includes the client's own reads and writes, and everything they depend on."), watch=("operations",))
+           "causal past. The causal past includes the client's own reads and writes, and everything they depend on."), watch=("operations",),
+        ended=True)
 def causes_are_seen(world):
     operation, told = ended(world)
     if told is None or told.missed is None or not past(world).causal:
@@ -45,7 +46,8 @@ def causes_are_seen(world):
                   client=operation.client, key=operation.key, value=operation.result)
 
 
-@always(N_("Durable acknowledgements: a write is acknowledged only once it is on as many disks as the design requires."), watch=("operations",))
+@always(N_("Durable acknowledgements: a write is acknowledged only once it is on as many disks as the design requires."), watch=("operations",),
+        ended=True)
 def acknowledged_writes_are_stored(world):
     operation, told = ended(world)
     if told is None or operation.f != "write" or told.tag is None:
@@ -92,7 +94,7 @@ def one_leader_an_epoch(world):
 
 
 @always(N_("No split brain: once the leader of a newer epoch has served a request, no later request is served by the leader of an older "
-           "epoch."), watch=("operations",))
+           "epoch."), watch=("operations",), ended=True)
 def no_split_brain(world):
     operation, told = ended(world)
     if told is None or told.epoch is None or told.epoch >= told.before:
@@ -156,7 +158,7 @@ def hints_are_kept(world):
 
 
 @always(N_("Quorum required: ABD and the consensus log serve requests only while a majority of the replicas is up."), watch=("health", "operations"),
-        when=("replication.name", ("abd", "consensus_log")))
+        when=("replication.name", ("abd", "consensus_log")), ended=True)
 def majorities_answer(world):
     found, operation = past(world), world.operation
     if operation is None:
@@ -181,19 +183,20 @@ def isolation_is_kept(world):
 # What must come about
 
 
-@sometimes(N_("A read is stale: this history is not linearizable."), watch=("operations",))
+@sometimes(N_("A read is stale: this history is not linearizable."), watch=("operations",), ended=True)
 def stale_read(world):
     _operation, told = ended(world)
     return told is not None and told.stale
 
 
-@sometimes(N_("A client misses a write in its causal past: this history is not causally consistent."), watch=("operations",))
+@sometimes(N_("A client misses a write in its causal past: this history is not causally consistent."), watch=("operations",), ended=True)
 def cause_missed(world):
     _operation, told = ended(world)
     return told is not None and told.missed is not None
 
 
-@sometimes(N_("Two clients write, and each then misses the other's write: this history is not sequentially consistent."), watch=("operations",))
+@sometimes(N_("Two clients write, and each then misses the other's write: this history is not sequentially consistent."), watch=("operations",),
+           ended=True)
 def each_misses_the_other(world):
     operation, told = ended(world)
     if told is None or told.tag is None or (operation.f != "write" and told.tag != NEVER_WRITTEN):
@@ -211,12 +214,12 @@ def _mutual(line: list, other: list, key: str) -> bool:
     return wrote is not None and any(one[0] == "read" and one[1] in mine and one[2] == NEVER_WRITTEN for one in other[wrote:])
 
 
-@sometimes(N_("An operation is rejected or times out."), watch=("operations",))
+@sometimes(N_("An operation is rejected or times out."), watch=("operations",), ended=True)
 def refused(world):
     return world.operation.outcome in ("fail", "info")
 
 
-@sometimes(N_("A client reads another client's write."), watch=("operations",))
+@sometimes(N_("A client reads another client's write."), watch=("operations",), ended=True)
 def read_by_another(world):
     operation, told = ended(world)
     if told is None or operation.f != "read" or not isinstance(operation.result, str):
@@ -273,7 +276,8 @@ def writes_skewed(world):
     return watch(world).counts["write_skew"] > 0
 
 
-@sometimes(N_("A client sees that neither doctor is on call."), watch=("operations",), when=("replication.name", ("transactions",)))
+@sometimes(N_("A client sees that neither doctor is on call."), watch=("operations",), when=("replication.name", ("transactions",)),
+           ended=True)
 def nobody_on_call(world):
     operation = world.operation
     if world.options.replication.workload != "on_call" or operation.outcome != "ok":

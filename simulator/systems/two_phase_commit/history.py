@@ -11,11 +11,11 @@ asked to vote and is given the work again, or the network delivers the work twic
 
 def remember(world):
     """Bring the ghost up to date with the node whose event it is; (txn, Decision) where it has just decided one that counts."""
-    node, ghost = world.node, world.ghost
-    if "ends" not in ghost:
-        ghost.update({name: {} for name in ("ends", "voted", "among", "told", "held")}, seen=None)
-    if ghost["seen"] is not node.seen:  # several properties ask about one event
-        ghost["seen"], ghost["ended"] = node.seen, _updated(node, ghost)
+    ghost, seen = world.ghost, world.node.seen
+    if ghost.get("seen") is not seen:  # several properties ask about one event
+        if "ends" not in ghost:
+            ghost.update({name: {} for name in ("ends", "voted", "among", "told", "held")})
+        ghost["seen"], ghost["ended"] = seen, _updated(world.node, ghost)
     return ghost["ended"]
 
 

@@ -152,7 +152,8 @@ def locks_are_exclusive(world):
     return None
 
 
-@always(N_("Consistent outcome: the result reported to the client matches the participants' decision."), watch=("decided", "operations"))
+@always(N_("Consistent outcome: the result reported to the client matches the participants' decision."), watch=("decided", "operations"),
+        ended=True)
 def clients_hear_the_truth(world):
     """A transaction that a coordinator tells its client about ends in the same way everywhere."""
     if world.operation is not None:

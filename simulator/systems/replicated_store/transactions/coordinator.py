@@ -4,6 +4,7 @@ J. Gray, Notes on data base operating systems, 1978. Unknown transactions are pr
 Transaction management in the R* distributed database management system, ACM TODS 11(4), 1986).
 """
 
+from itertools import compress
 from typing import NamedTuple
 
 from simulator.engine.clock import ns_from_ms
@@ -62,13 +63,13 @@ class Coordinator(Replica):
         self._submitted = {**self._submitted, m.txn.client: number}
         self.persist("_submitted")
         replicas = self.roster["replica"]
-        shards = tuple(dict.fromkeys(owner(key, replicas) for key in (*(key for key, _tag in m.reads), *(write.key for write in m.writes))))
-        if self.options.replication.isolation != "serializable":  # reads hold no locks
-            shards = tuple(dict.fromkeys(owner(write.key, replicas) for write in m.writes))
+        reads, writes = [owner(key, replicas) for key, _tag in m.reads], [owner(write.key, replicas) for write in m.writes]
+        locks_reads = self.options.replication.isolation == "serializable"
+        shards = tuple(dict.fromkeys(reads + writes if locks_reads else writes))
         self.undecided = {**self.undecided, number: Open(m.txn, shards, shards)}
         for shard in shards:
-            reads = tuple(read for read in m.reads if owner(read[0], replicas) == shard)
-            self.send(shard, CanCommit(m.txn, m.at, reads, tuple(write for write in m.writes if owner(write.key, replicas) == shard)))
+            self.send(shard, CanCommit(m.txn, m.at, tuple(compress(m.reads, map(shard.__eq__, reads))),
+                                       tuple(compress(m.writes, map(shard.__eq__, writes)))))
         self.set_timer("vote", ns_from_ms(self.options.replication.vote_timeout_ms), number)
 
     def on_vote(self, m: Vote, src: str) -> None:

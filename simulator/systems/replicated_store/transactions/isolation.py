@@ -191,8 +191,9 @@ def _classify(cycle: list[Edge]) -> str:
 
 def watch(world: World[Options]) -> DependencyGraph:
     """The run's dependency graph, updated with the operation that has just started or ended."""
-    found: DependencyGraph = world.ghost.setdefault("isolation", None) or DependencyGraph(world.options.replication.isolation)
-    world.ghost["isolation"] = found
+    if "isolation" not in world.ghost:
+        world.ghost["isolation"] = DependencyGraph(world.options.replication.isolation)
+    found: DependencyGraph = world.ghost["isolation"]
     if world.operation is not None:
         found.observe(world)
     return found

@@ -252,4 +252,6 @@ class Shard(Coordinator):
 
 def without(of_transactions: Mapping[str, T], name: str) -> dict[str, T]:
     """A copy of the mapping without `name`."""
-    return {other: value for other, value in of_transactions.items() if other != name}
+    rest = {**of_transactions}
+    rest.pop(name, None)
+    return rest

@@ -94,12 +94,12 @@ class Transactor(Client):
 
     def _advance(self) -> None:
         """Send the next read, or request the commit."""
-        key = next((step.key for step in self._steps if step.f == READ and step.key not in self._saw), None)
         if self._txn is None:
             return
-        if key is not None:
-            self.send(owner(key, self.roster["replica"]), Peek(self._txn, key, self._at))
-            return
+        for step in self._steps:
+            if step.f == READ and step.key not in self._saw:
+                self.send(owner(step.key, self.roster["replica"]), Peek(self._txn, step.key, self._at))
+                return
         self._writes = self._allowed_writes()
         if not self._writes and self.options.replication.isolation != "serializable":
             self._succeed(NEVER_WRITTEN)  # no shard holds locks for it

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Mapping, Sequence
+from functools import lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.words import N_
@@ -52,6 +53,7 @@ def key_name(index: int) -> str:
     return LETTERS[index] if index < len(LETTERS) else f"k{index}"
 
 
+@lru_cache(maxsize=4096)
 def index_of(key: str) -> int:
     """The index of a key. All successive lists of a key have the same index."""
     key = key.partition("-")[0]

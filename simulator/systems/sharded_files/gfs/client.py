@@ -107,7 +107,7 @@ class GfsClient(Workload):
 
     def _find(self) -> None:
         task = self._tasks[0]
-        f = {"create": "create", "delete": "delete", "find": "read"}.get(task.kind, "mutate")
+        f = task.kind if task.kind in ("create", "delete") else "read" if task.kind == "find" else "mutate"
         self._count()
         self.broadcast(FindChunks(self.serial, f, self._file, task.place, self._failed), self.roster["master"])
         self._patiently(0)

@@ -57,7 +57,7 @@ class Leases:
         lease = self._leases.get(handle)
         if lease is not None and lease.version != m.failed and not lease.revoked and self.clock() < lease.until_ns and handle not in self._raising:
             return self._tell(client, m, handle, lease)
-        waiting = tuple(one for one in self._waiting.get(handle, ()) if one[0] != client)
+        waiting = [one for one in self._waiting.get(handle, ()) if one[0] != client]
         self._waiting = {**self._waiting, handle: (*waiting, (client, m))}
         if handle not in self._raising and handle not in self.clones:
             self.raise_version(handle, LEASE)

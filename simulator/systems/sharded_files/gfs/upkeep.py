@@ -59,13 +59,14 @@ class Upkeep:
         versions = self._space.versions.get(handle)
         if versions is None:
             return False
-        others = tuple(other for other in self.up_to_date(handle) if other != node)
+        current = self.up_to_date(handle)
+        others = len(current) - (node in current)
         if version < versions.current:
             self._where = {**self._where, handle: {other: at for other, at in self._where.get(handle, {}).items() if other != node}}
             self._stales += 1
             return not others  # it is better than nothing, though nobody is told of it
         idle = handle not in self._raising and handle not in self.clones and not self.leased(handle)
-        if idle and len(others) >= self.options.design.replication:
+        if idle and others >= self.options.design.replication:
             self._where = {**self._where, handle: {other: at for other, at in self._where[handle].items() if other != node}}
             return False
         return True
@@ -104,7 +105,8 @@ class Upkeep:
         for name, file in self._space.files.items():
             if file.deleted_ns is not None and self.clock() - file.deleted_ns >= after_ns:
                 self.log(Entry("purge", name))
-        self._where = {handle: nodes for handle, nodes in self._where.items() if handle in self._space.versions}
+        if not self._where.keys() <= self._space.versions.keys():
+            self._where = {handle: nodes for handle, nodes in self._where.items() if handle in self._space.versions}
 
     def _replicate(self) -> None:
         """Begin clones: of chunks furthest from their goal first, of those whose clients wait before others, of deleted files last."""

@@ -77,14 +77,16 @@ class BlockMap:
                 return False
             self.early.setdefault(number, {})[nth] = replica
             return True
-        self._arrived(number, nth)
+        if number in self.pending or number in self.awaited:
+            self._arrived(number, nth)
         known.held[number] = None
         if replica.gen < block.gen:
             self._spoil(block, nth)
         elif nth not in block.places and nth not in block.bad and (replica.whole or block.whole):
             self.located += not block.places
             block.places = (*block.places, nth)
-            self._moved(number, block, nth)
+            if number in self.moves:
+                self._moved(number, block, nth)
         return True
 
     def _moved(self, number: int, block: Block, nth: int) -> None:
@@ -156,7 +158,7 @@ class BlockMap:
         if block is None or not block.whole:
             return self.leave(number)
         live = self.live(block)
-        why = self._reason(block, [*live, *self.awaited.get(number, ())])
+        why = self._reason(block, [*live, *self.awaited[number]] if number in self.awaited else live)
         if why is None and len(live) > self.replication:
             self._trim(number, block, live)
         if why is None or why == ONE_RACK:

@@ -77,8 +77,9 @@ class EditLog(Node):
                     self.unwanted(known, block)
             if client:
                 self.send(client, reply(self.journal[txid - 1]))
-        self.committed = max(self.committed, upto)
-        if not self.waiting:
+        if upto > self.committed:
+            self.committed = upto
+        if self.parked and not self.waiting:
             parked, self.parked = self.parked, []
             for known, block in parked:
                 if block not in self.space.blocks:
@@ -124,9 +125,11 @@ class EditLog(Node):
         if m.epoch != self.epoch or not (self.active or self.rises == "writing"):
             return
         self.acked[src] = m.txid
-        upto = sorted((min(self.acked.get(id, 0), self.txid) for id in self.journals), reverse=True)[len(self.journals) // 2]
+        acked = [self.acked.get(id, 0) for id in self.journals]
+        acked.sort(reverse=True)
+        upto = min(acked[len(acked) // 2], self.txid)
         if self.active:
-            self.commit(max(upto, self.committed))
+            self.commit(upto)
         elif upto >= self.txid:
             self.risen()
 

@@ -112,6 +112,6 @@ def past(world) -> Past:
 
 def told(world) -> Past:
     """The same, brought up to date."""
-    found = past(world)
+    found = world.ghost.get("past") or past(world)
     found.look()
     return found

@@ -30,7 +30,7 @@ def nothing_acknowledged_is_lost(world):
     return None
 
 
-@always(N_("Pipeline acknowledgement: acknowledged data is stored on every node of its pipeline."), watch=("operations",))
+@always(N_("Pipeline acknowledgement: acknowledged data is stored on every node of its pipeline."), watch=("operations",), ended=True)
 def acknowledged_is_stored(world):
     """Or on as many others."""
     found, operation = told(world), world.operation
@@ -90,7 +90,7 @@ def rack_rule(world):
     return None
 
 
-@always(N_("Metadata durability: every acknowledged change is in the on-disk edit log."), watch=("operations",))
+@always(N_("Metadata durability: every acknowledged change is in the on-disk edit log."), watch=("operations",), ended=True)
 def acknowledged_is_logged(world):
     """Of the name node; of a majority of the journal nodes, where there are any."""
     told(world)
@@ -128,7 +128,7 @@ def one_log(world):
     return None
 
 
-@always(N_("No lost files: an acknowledged file still exists."), watch=("operations",))
+@always(N_("No lost files: an acknowledged file still exists."), watch=("operations",), ended=True)
 def acknowledged_files_are_there(world):
     """Also after the name node has crashed."""
     found, operation = told(world), world.operation
@@ -149,7 +149,7 @@ def a_node_dies(world):
 def a_copy(world):
     """A copy was made for it."""
     node = world.node
-    return node._news[0] == world.event and any(verb == "copied" for verb, _replica in node._news[1])
+    return node._news[0] == world.event and "copied" in dict(node._news[1])
 
 
 @sometimes(N_("A pipeline recovers from a node failure."), watch=("recoveries",))
