@@ -12,6 +12,7 @@ from simulator.engine.actor import Node, snake
 from simulator.engine.checked_node import RESERVED, RESERVED_NAME, NodeError
 from simulator.engine.cluster import Cluster
 from simulator.engine.properties import Property
+from simulator.engine.system import System
 from simulator.engine.words import N_
 
 EVENTS = ("operations", "health")
@@ -62,10 +63,12 @@ def check_watches(cluster: Cluster) -> None:
                 raise NodeError(NOT_WATCHED, property=checked.key, name=name)
 
 
-def check_unchecked_nodes(cluster: Cluster) -> None:
+def check_unchecked_nodes(system: System, config: object) -> None:
     """NodeError if a custom node with `check_nodes=False` assigns a name of the engine. Faults would silently have no effect."""
-    passed = cluster.facts.cache.setdefault("no reserved names", set())
-    for role in dict.fromkeys(type(node) for node in cluster.ordered):
+    if system.cast is None or system.cast.__module__.startswith("simulator.systems."):
+        return
+    passed = system.cache.setdefault("no reserved names", set())
+    for role in dict.fromkeys(system.cast(config).values()):
         if role not in passed and not role.__module__.startswith("simulator.systems."):
             for name, _code, _line in reserved_assignments(role, (*RESERVED, "state")):
                 raise NodeError(RESERVED_NAME, name=f"{role.__name__}.{name}")

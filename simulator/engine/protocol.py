@@ -55,13 +55,13 @@ class Protocol:
         self.trace = Trace(header, fast_lines if facts.plain_values else lines)
         self.warm_ns = header.get("warm_up_ns", 0)
         self._specs = {spec.kind: spec for spec in facts.actions}
+        if not facts.check_nodes:
+            check_unchecked_nodes(facts, config)
         kernel = CheckedCluster if facts.check_nodes else Cluster
         self.cluster = kernel(facts, config, seed, config.network.law(), config.setup(), self.trace if keep else None)
         if facts.check_nodes:
             check_messages(self.cluster)
             check_watches(self.cluster)
-        else:
-            check_unchecked_nodes(self.cluster)
         kinds = [kind for kind in self._specs if kind not in facts.refuses]
         self.nemesis = Nemesis(config.nemesis, seed, cut.duration_ns, kinds, tuple(facts.points))
         self.recording = Recording(self.cluster, cut)
