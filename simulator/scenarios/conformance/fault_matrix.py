@@ -21,6 +21,7 @@ LEAST_NS = 150 * MS
 """Longer than any default delay of a fault."""
 CUT = plan(5 * S)
 EVENTS = 300
+BACKWARD_MS = -5000.0
 NEMESIS_EVENTS = 1500
 FIRST = {"restart": "crash", "restart_wiped": "crash", "resume": "pause", "mend": "cut", "heal": "isolate"}
 """The action that must precede another for it to make sense."""
@@ -44,7 +45,7 @@ def single_action(subject: Subject, spec: ActionSpec) -> Iterator[Finding]:
     """The action works on one node of each role, and the run goes on. Raises Failed."""
     case, index, count = subject.cases[0], 0, 1
     while index < count:
-        violations = []
+        violations: list[Finding] = []
         with running(subject, case, 1, keep=True, cut=CUT) as run, suppress(ActionRefused):  # its own actions may have preconditions
             found = targets(run, spec)
             index, count, was_correct = index + 1, len(found), not run.cluster.telling.breaches
@@ -53,11 +54,12 @@ def single_action(subject: Subject, spec: ActionSpec) -> Iterator[Finding]:
                 inject(run, spec, target)
                 run_on(run)
                 record(run)
-                violations = list(run.violations()) if was_correct and spec in FAULTS else []
-        for key, sentence in violations:
-            advice = f"If the protocol is not meant to tolerate that, add {spec.kind} to refuses=, with the reason."
-            finding = warning(f"A single fault violates the invariant {key}. {sentence}", advice, location_of(subject, key))
-            yield in_run(finding, case, 1, run, when=False)
+                violations = [in_run(_violation(subject, spec, *pair), case, 1, run, when=False) for pair in run.violations()]
+                violations = violations if was_correct and spec in FAULTS else []
+                if spec.kind == "skew":  # its default sets the clock forward
+                    run.inject("skew", target, {"ms": BACKWARD_MS})
+                    run.finish(EVENTS, run.protocol.now_ns + UNTIL_NS)
+        yield from violations
 
 
 def random_faults(subject: Subject, faults: list[str]) -> Iterator[Finding]:
@@ -104,6 +106,11 @@ def run_on(run: Run) -> None:
     enough = run.protocol.events + EVENTS
     run.finish(until_ns=run.protocol.now_ns + LEAST_NS)
     run.finish(enough - run.protocol.events, UNTIL_NS)
+
+
+def _violation(subject: Subject, spec: ActionSpec, key: str, sentence: str) -> Finding:
+    advice = f"If the protocol is not meant to tolerate that, add {spec.kind} to refuses=, with the reason."
+    return warning(f"A single fault violates the invariant {key}. {sentence}", advice, location_of(subject, key))
 
 
 def _message_in_flight(run: Run) -> list[str]:

@@ -13,8 +13,8 @@ from simulator.scenarios.conformance.strict import isolated, strictly
 from simulator.scenarios.conformance.subject import Case, Subject
 
 TOTAL_EVENTS = 3 * MAX_EVENTS
-STORM_MESSAGES = 2000
-"""More messages in flight than this, besides ten on each link, count as a storm."""
+STORM_MESSAGES = 500
+"""More messages in flight than this, besides ten on each link, count as a storm if they are also a quarter of all events."""
 
 
 def check_runs(subject: Subject) -> Iterator[Finding]:
@@ -64,7 +64,7 @@ def _run(subject: Subject, case: Case, max_events: int) -> Iterator[Finding]:
         violations = list(run.violations())
     messages = totals(run.cluster)
     in_flight = 2 * messages["sent"] - sum(messages.values())
-    if in_flight > STORM_MESSAGES + 10 * len(run.cluster.nodes) ** 2:
+    if in_flight > max(STORM_MESSAGES + 10 * len(run.cluster.nodes) ** 2, run.protocol.events / 4):
         advice = "Check for a message storm, such as a broadcast in reply to a broadcast."
         yield in_run(warning(f"Too many messages are in flight: {in_flight:,}.", advice, subject.source.keyword("messages")),
                      case, seed, run)

@@ -10,6 +10,7 @@ from simulator.engine import chance, compiled
 from simulator.engine.clock import MS
 from simulator.parts.balancing.outcomes import OK, TIMED_OUT
 from simulator.parts.balancing.strategies import LOAD, MEMORY_COLUMNS, SHARED_CELLS, SLOTS, TRUTH_COLUMNS, Strategy
+from simulator.parts.jit.object_view import only_indexes
 from simulator.scenarios.conformance.documentation import option_descriptions
 from simulator.scenarios.conformance.explanations import explain, explain_stuck
 from simulator.scenarios.conformance.report import CheckResult, Finding, counted, failure, warning
@@ -94,7 +95,7 @@ def check_compilation(strategy: Strategy, source: Source) -> Iterator[Finding]:
 
 def check_texts(strategy: Strategy, source: Source) -> Iterator[Finding]:
     """Menus and the model description have their texts."""
-    for name in (name for name in ("title", "description", "source") if not getattr(strategy, name)):
+    for name in (name for name in ("title", "description") if not getattr(strategy, name)):
         yield warning(f"The strategy has no {name}.", f"Set {name}= in @strategy.", source.keyword(name))
     yield from option_descriptions(strategy.config, source)
 
@@ -109,6 +110,12 @@ def _picks(strategy: Strategy, numbers: list[float]) -> Iterator[tuple[tuple[int
     in_flight, weight = np.zeros(SERVERS, np.int64), np.arange(1.0, SERVERS + 1)
     memory, shared, truth = np.zeros((1, SERVERS, MEMORY_COLUMNS)), np.zeros(SHARED_CELLS), np.zeros((SERVERS, TRUTH_COLUMNS))
     truth[:, SLOTS] = 1
+    simple = all(map(only_indexes, (strategy.pick, strategy.observe, strategy.served)))
+
+    def call(function: Callable[..., int], *arguments: object) -> int:
+        """As the interpreted kernel calls it: the items of a memoryview are Python's numbers, which do not overflow."""
+        return function(*(value.data if simple and isinstance(value, np.ndarray) else value for value in arguments))
+
     table, open_requests = np.zeros(CLIENTS if strategy.cookies else 0, np.int64), []
     for phase, eligible in enumerate(ELIGIBLE):
         servers = np.array(eligible, np.int64)
@@ -116,8 +123,8 @@ def _picks(strategy: Strategy, numbers: list[float]) -> Iterator[tuple[tuple[int
             listed = np.arange(SERVERS) if strategy.table_use == "fixed" else servers
             table = np.asarray(strategy.build(listed, weight, params, key), np.int64)
         for k in range(phase * PICKS, (phase + 1) * PICKS):
-            picked = strategy.pick(k, k * MS, k % CLIENTS, servers, len(servers), in_flight, weight, truth,
-                                   table, memory[0], shared, params, key)
+            picked = call(strategy.pick, k, k * MS, k % CLIENTS, servers, len(servers), in_flight, weight, truth,
+                          table, memory[0], shared, params, key)
             yield eligible, picked
             if not _is_eligible(picked, eligible):
                 return
@@ -126,6 +133,6 @@ def _picks(strategy: Strategy, numbers: list[float]) -> Iterator[tuple[tuple[int
             if len(open_requests) > 3:
                 server, outcome = open_requests.pop(0), OK if k % 10 else TIMED_OUT
                 in_flight[server] -= 1
-                strategy.served(server, k * MS, 3 * MS, int(in_flight[server]) + 1, outcome, truth, memory, params, key)
-                strategy.observe(server, k * MS, 3 * MS, outcome, in_flight, truth, memory[0], shared, params)
+                call(strategy.served, server, k * MS, 3 * MS, int(in_flight[server]) + 1, outcome, truth, memory, params, key)
+                call(strategy.observe, server, k * MS, 3 * MS, outcome, in_flight, truth, memory[0], shared, params)
             truth[:, LOAD] = in_flight

@@ -39,15 +39,15 @@ class Watchdog:
 
     def alive(self) -> None:
         """Start counting again."""
-        self._since_s = time.process_time()
+        self._since_s, self._has_probed = time.process_time(), False
         self.halfway: tuple[int, int] | None = None
 
     def _watch(self) -> None:
         attempts = 0
         while not self._over.wait(POLL_S / 50 if attempts else POLL_S):
             spent_s = time.process_time() - self._since_s
-            if spent_s > LIMIT_S / 2 and self.halfway is None:
-                self.halfway = self._probe()
+            if spent_s > LIMIT_S / 2 and not self._has_probed:
+                self.halfway, self._has_probed = self._probe(), True
             elif spent_s <= LIMIT_S:
                 attempts = 0
             elif (attempts := attempts + 1) > ATTEMPTS or self._is_in_checked_code():
