@@ -43,15 +43,16 @@ def unknown_field(field: str, path: Sequence[object], valid: Sequence[str], othe
     """The error for the unknown `path`, whose siblings are `valid`. It may also be the name of an option in another group."""
     *owner, name = map(str, path)
     paths = sorted((other.path for other in others), key=len)
-    meant = [(*owner, one) for one in similar(name, valid)] + [one for one in paths if one[-1] == name and list(one[:-1]) != owner]
+    meant = [(*owner, other) for other in similar(name, valid)]
+    meant += [other for other in paths if other[-1] == name and list(other[:-1]) != owner]
     if not meant:
-        below = [one for one in paths if list(one[:len(owner)]) == owner]
-        names = similar(name, {one[-1]: None for one in below})
-        meant = [one for one in below if one[-1] in names]
+        below = [other for other in paths if list(other[:len(owner)]) == owner]
+        names = similar(name, {other[-1]: None for other in below})
+        meant = [other for other in below if other[-1] in names]
     if not meant:
         return Phrase(N_("Unknown field {field}. Valid fields: {names}."), field=field, names=", ".join(valid) or "-")
     return Phrase(N_("Unknown field {field}. Did you mean {similar}? Valid fields: {names}."), field=field,
-                  similar=_either([".".join(one) for one in meant]), names=", ".join(valid) or "-")
+                  similar=_either([".".join(other) for other in meant]), names=", ".join(valid) or "-")
 
 
 def wrong_value(field: str, wanted: str, meant: Sequence[str]) -> Phrase:

@@ -19,10 +19,11 @@ def similar(name: str, known: Iterable[str], partial: bool = False) -> list[str]
     """
     if len(name) > MAX_LENGTH:
         return []
-    scores = {one: _similarity(name, one) for one in known if one != name}
+    scores = {candidate: _similarity(name, candidate) for candidate in known if candidate != name}
     best = max(scores.values(), default=0.0)
     least = max(best - NEARLY_AS_GOOD, LEAST_SIMILARITY - 0.1 * partial)
-    return sorted((one for one in scores if scores[one] >= least), key=lambda one: -scores[one])[:MAX_SUGGESTIONS]
+    close = [candidate for candidate in scores if scores[candidate] >= least]
+    return sorted(close, key=lambda candidate: -scores[candidate])[:MAX_SUGGESTIONS]
 
 
 def did_you_mean(name: str, known: Iterable[str], partial: bool = False) -> str:

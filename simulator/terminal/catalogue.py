@@ -25,9 +25,10 @@ def scenarios() -> list[Row]:
     """Built-in and custom scenarios by system, each system's in the order of the gallery."""
     documents = {key: Fields(json.loads(file.read_bytes())) for key, file in builtin_files().items()}
     documents |= {key: Fields(document.document()) for key, document in folder.scenarios().items()}
-    places = {key: (one.text("system"), one.count("order") if "order" in one.raw else inf, key) for key, one in documents.items()}
-    return [{"key": key, "system": one.text("system"), "title": _english(one, "title"), "summary": _english(one, "summary"),
-             "concepts": one.texts("concepts")} for key, one in sorted(documents.items(), key=lambda item: places[item[0]])]
+    places = {key: (fields.text("system"), fields.count("order") if "order" in fields.raw else inf, key)
+              for key, fields in documents.items()}
+    return [{"key": key, "system": fields.text("system"), "title": _english(fields, "title"), "summary": _english(fields, "summary"),
+             "concepts": fields.texts("concepts")} for key, fields in sorted(documents.items(), key=lambda item: places[item[0]])]
 
 
 def search_terms() -> dict[str, list[str]]:
@@ -39,8 +40,8 @@ def search_terms() -> dict[str, list[str]]:
 def systems() -> list[Row]:
     """Every system."""
     used = [row["system"] for row in scenarios()]
-    return [{"key": key, "title": one.title, "summary": one.summary, "scenarios": used.count(key), "planted_bugs": len(one.twins)}
-            for key, one in _all_systems().items()]
+    return [{"key": key, "title": system.title, "summary": system.summary, "scenarios": used.count(key), "planted_bugs": len(system.twins)}
+            for key, system in _all_systems().items()]
 
 
 def strategies() -> list[Row]:
@@ -65,8 +66,9 @@ def bugs(of: Sequence[System]) -> list[Row]:
 
 def invariants(of: Sequence[System]) -> list[Row]:
     """The invariants and coverage checks of the systems `of`, or of all."""
-    return [{"key": one.key, "system": system.key, "kind": "invariant" if one.always else "coverage check", "description": one.sentence}
-            for system in of or _all_systems().values() for one in sorted(system.properties, key=lambda one: not one.always)]
+    return [{"key": check.key, "system": system.key, "kind": "invariant" if check.always else "coverage check",
+             "description": check.sentence}
+            for system in of or _all_systems().values() for check in sorted(system.properties, key=lambda check: not check.always)]
 
 
 def options(document: "ScenarioDocument") -> Iterator[Row]:

@@ -48,9 +48,9 @@ def write_comparison(page: Page, comparison: Comparison) -> Finding:
 
 def _lane(found: Sequence[Finding]) -> Finding:
     """A lane's verdict and its worst further finding."""
-    more = [one for one in found[1:] if one.tone in (Tone.BAD, Tone.WARNING) and not one.detail][:1]
+    more = [finding for finding in found[1:] if finding.tone in (Tone.BAD, Tone.WARNING) and not finding.detail][:1]
     tone = Tone.WARNING if more and found[0].tone is not Tone.BAD else found[0].tone
-    return Finding(tone, " ".join(one.sentence for one in (found[0], *more)))
+    return Finding(tone, " ".join(finding.sentence for finding in (found[0], *more)))
 
 
 def _metrics(page: Page, comparison: Comparison, summaries: Sequence[Fields]) -> None:
@@ -68,9 +68,9 @@ def _rows(comparison: Comparison, summaries: Sequence[Fields]) -> Iterator[Row]:
     rows: dict[str, Row] = {}
     measures = next(iter(comparison.runs.values())).scenario.document.facts.measures
     for lane, summary in enumerate(summaries):
-        for one in compared(measures, summary.raw, None):
-            blank = Row(one["key"], one["title"], one["unit"], one["better"], [None] * len(summaries))
-            rows.setdefault(one["key"], blank).values[lane] = one["before"]
+        for metric in compared(measures, summary.raw, None):
+            blank = Row(metric["key"], metric["title"], metric["unit"], metric["better"], [None] * len(summaries))
+            rows.setdefault(metric["key"], blank).values[lane] = metric["before"]
     order = {measure.at: index for index, measure in enumerate(measures)}
     titles = [row.title for row in rows.values()]
     for row in sorted(rows.values(), key=lambda row: order.get(row.key, len(order))):
@@ -94,13 +94,13 @@ def _cells(row: Row, summaries: Sequence[Fields], is_sound: Sequence[bool], mark
 def _predictions(page: Page, summaries: Mapping[str, Fields]) -> None:
     predictions = {label: summary.part("prediction") for label, summary in summaries.items() if summary.part("prediction")}
     page.section("Prediction for the logged traffic")
-    rows = [(label, *(cell for name in ("p50_ms", "p99_ms") for cell in _interval(one.part(name))), quantity(one.get("trusted")))
-            for label, one in predictions.items()]
-    if logged := next((one.part("logged") for one in predictions.values()), None):
+    rows = [(label, *(cell for name in ("p50_ms", "p99_ms") for cell in _interval(lane.part(name))), quantity(lane.get("trusted")))
+            for label, lane in predictions.items()]
+    if logged := next((lane.part("logged") for lane in predictions.values()), None):
         rows.append(("In the log", duration(logged.number("p50_ms")), "", duration(logged.number("p99_ms")), "", ""))
     page.table(("Lane", "p50", "Interval", "p99", "Interval", "Trusted"), rows)
-    for note in dict.fromkeys(note for one in predictions.values() for note in one.texts("notes")):
-        labels = [label for label, one in predictions.items() if note in one.texts("notes")]
+    for note in dict.fromkeys(note for lane in predictions.values() for note in lane.texts("notes")):
+        labels = [label for label, lane in predictions.items() if note in lane.texts("notes")]
         page.item(Tone.WARNING, note if len(labels) == len(predictions) else f"{', '.join(labels)}: {note}")
 
 

@@ -32,25 +32,25 @@ def _findings(document: ScenarioDocument, found: Fields) -> list[Finding]:
         what = f"Consistency model {model}" if model else "Invariant"
         return [Finding(Tone.BAD, f"{what} violated in {number(found.number('violations'))} of {seeds}."),
                 Finding(Tone.BAD, f"Failing seed {seed}, at {at}: {invariant_sentence(document, key)}", violation_detail(earliest[0]))]
-    checks = [one for one in document.facts.properties if one.applies(document.options)]
-    if not model and not any(one.always for one in checks):
+    checks = [check for check in document.facts.properties if check.applies(document.options)]
+    if not model and not any(check.always for check in checks):
         return [Finding(Tone.WARNING, f"Nothing was checked in {seeds}: this setup has no invariants.")]
-    missed = sum(not (one.always or found.part("reached").count(one.key)) for one in checks)
+    missed = sum(not (check.always or found.part("reached").count(check.key)) for check in checks)
     verdict = Finding(Tone.GOOD, f"No violation of {model} in {seeds}." if model else f"No invariant violated in {seeds}.")
     untested = Finding(Tone.WARNING, f"{counted(missed, 'coverage check')} never reached, so a bug there would not have been found.")
     return [verdict, untested] if missed else [verdict]
 
 
 def _checks(page: Page, document: ScenarioDocument, found: Fields) -> None:
-    checks = [one for one in document.facts.properties if one.applies(document.options)]
+    checks = [check for check in document.facts.properties if check.applies(document.options)]
     violated, reached = found.part("properties"), found.part("reached")
     if not found.text("model"):
         page.section("Invariants")
-        page.checks((Tone.BAD, one.sentence, Styled(f"violated in {counted(violated.count(one.key), 'seed')}", "red"))
-                    if violated.count(one.key) else (Tone.GOOD, one.sentence, "") for one in checks if one.always)
+        page.checks((Tone.BAD, check.sentence, Styled(f"violated in {counted(violated.count(check.key), 'seed')}", "red"))
+                    if violated.count(check.key) else (Tone.GOOD, check.sentence, "") for check in checks if check.always)
     page.section("Coverage checks")
-    page.checks((Tone.GOOD, one.sentence, f"in {counted(reached.count(one.key), 'seed')}") if reached.count(one.key)
-                else (Tone.WARNING, one.sentence, "not reached") for one in checks if not one.always)
+    page.checks((Tone.GOOD, check.sentence, f"in {counted(reached.count(check.key), 'seed')}") if reached.count(check.key)
+                else (Tone.WARNING, check.sentence, "not reached") for check in checks if not check.always)
 
 
 def _schedule(page: Page, shrunk: Fields) -> None:

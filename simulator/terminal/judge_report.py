@@ -20,8 +20,8 @@ def write_histories(page: Page, answers: Sequence[Fields], anomalies: Mapping[st
     page.verdict(verdict.tone, verdict.sentence)
     if len(answers) > 1:
         page.section("Histories")
-        page.checks((_verdict(one).tone, one.text("name") or f"History {index}", _OUTCOMES[one.text("verdict")])
-                    for index, one in enumerate(answers, 1))
+        page.checks((_verdict(history).tone, history.text("name") or f"History {index}", _OUTCOMES[history.text("verdict")])
+                    for index, history in enumerate(answers, 1))
     for index, answer in enumerate(answers, 1):
         page.section()
         if len(answers) > 1:
@@ -54,8 +54,8 @@ def _overall(answers: Sequence[Fields]) -> Finding:
 
 def _context(page: Page, answer: Fields) -> None:
     operations = answer.rows("operations")
-    noun = "transaction" if any(one.text("f") == "txn" for one in operations) else "operation"
-    parts = [f"{counted(len(operations), noun)} from {counted(len({one.text('client') for one in operations}), 'client')}"]
+    noun = "transaction" if any(op.text("f") == "txn" for op in operations) else "operation"
+    parts = [f"{counted(len(operations), noun)} from {counted(len({op.text('client') for op in operations}), 'client')}"]
     if answer.text("object") != "register":
         parts.append(f"data type {answer.text('object')} (override with --object)")
     page.prose(Styled(" · ".join(parts), "dim"))
@@ -71,7 +71,7 @@ def _models(page: Page, answer: Fields) -> None:
 
 def _explanations(page: Page, answer: Fields, describe: Describe) -> None:
     """Models that fail for the same reason share one explanation."""
-    operations = {one.number("id"): dict(one.raw) for one in answer.rows("operations")}
+    operations = {operation.number("id"): dict(operation.raw) for operation in answer.rows("operations")}
     groups: dict[tuple[str, ...], list[Fields]] = {}
     for row in answer.rows("verdicts"):
         if row.text("verdict") != "yes" and not (answer.items("isolation") and "anomaly" in row.raw):

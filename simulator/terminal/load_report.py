@@ -98,15 +98,15 @@ def _objective(page: Page, objective: Fields) -> None:
 
 
 def _by_type(page: Page, summary: Fields) -> None:
-    def row(one: Fields) -> list[Cell]:
-        latencies = (UNKNOWN if summary.get("stable") is False else duration(one.number(f"latency_ms.{key}")) for key in _BRIEF)
-        return [one.text("name"), *(number(one.number(key)) for key in ("sent", "ok", "failed") if key in one.raw), *latencies]
+    def row(group: Fields) -> list[Cell]:
+        latencies = (UNKNOWN if summary.get("stable") is False else duration(group.number(f"latency_ms.{key}")) for key in _BRIEF)
+        return [group.text("name"), *(number(group.number(key)) for key in ("sent", "ok", "failed") if key in group.raw), *latencies]
 
     page.section("By request class")
-    _table(page, ("Class", "Sent", "Succeeded", "Failed", "Mean", "p50", "p99"), [row(one) for one in summary.rows("classes")])
+    _table(page, ("Class", "Sent", "Succeeded", "Failed", "Mean", "p50", "p99"), [row(group) for group in summary.rows("classes")])
     if len(requests := summary.rows("requests")) > 1:
         page.section("By request type")
-        _table(page, ("Request", "Succeeded", "Failed", "Mean", "p50", "p99"), [row(one) for one in requests])
+        _table(page, ("Request", "Succeeded", "Failed", "Mean", "p50", "p99"), [row(group) for group in requests])
     if users := summary.part("users"):
         page.section("Legitimate users")
         page.figures([Figure("Succeeded", number(users.number("ok"))), Figure("Failed", number(users.number("fail"))),
@@ -126,19 +126,19 @@ def _servers(page: Page, summary: Fields) -> None:
         page.prose(Styled("The busiest first:", "dim"))
         servers.sort(key=lambda server: -(server.number("utilisation") or 0))
     _table(page, ("Server", "Sent", "Succeeded", "Failed", "Utilisation", "Mean queue", "Longest queue"), [
-        (one.text("id") + "".join(f" ({flag})" for flag in ("backup", "disabled") if one.get(flag)),
-         *(number(one.number(name)) for name in ("sent", "ok", "failed")), percent(one.number("utilisation")),
-         UNKNOWN if one.get("mean_queue") is None else f"{one.number('mean_queue'):,.2f}", number(one.number("max_queue")))
-        for one in servers])
+        (server.text("id") + "".join(f" ({flag})" for flag in ("backup", "disabled") if server.get(flag)),
+         *(number(server.number(name)) for name in ("sent", "ok", "failed")), percent(server.number("utilisation")),
+         UNKNOWN if server.get("mean_queue") is None else f"{server.number('mean_queue'):,.2f}", number(server.number("max_queue")))
+        for server in servers])
 
 
 def _components(page: Page, summary: Fields) -> None:
-    components = [one for one in summary.rows("parts") if one.text("kind") != "clients"]
+    components = [component for component in summary.rows("parts") if component.text("kind") != "clients"]
     page.section("By component")
     _table(page, ("Component", "Instances", "Utilisation", "Failed", "Longest queue", "Share of latency", "Queued", "Working"), [
-        (one.text("name"), number(one.number("instances")), percent(one.number("utilisation")), number(one.number("failed")),
-         number(one.number("longest_queue")), percent(one.number("share")), duration(one.number("waited_ms")),
-         duration(one.number("worked_ms"))) for one in components])
+        (component.text("name"), number(component.number("instances")), percent(component.number("utilisation")),
+         number(component.number("failed")), number(component.number("longest_queue")), percent(component.number("share")),
+         duration(component.number("waited_ms")), duration(component.number("worked_ms"))) for component in components])
 
 
 def _table(page: Page, head: Sequence[str], rows: Sequence[Sequence[Cell]], align: str = "") -> None:

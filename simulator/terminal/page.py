@@ -117,7 +117,7 @@ class Page:
 
     def figures(self, figures: Iterable[Figure]) -> None:
         """Labels, dotted leaders, right-aligned values and notes."""
-        rows = [(self._text(one.label), self._text(one.value), self._text(Styled(one.note, "dim"))) for one in figures]
+        rows = [(self._text(figure.label), self._text(figure.value), self._text(Styled(figure.note, "dim"))) for figure in figures]
         if not rows:
             return
         room = self._room(PROSE_WIDTH)

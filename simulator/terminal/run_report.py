@@ -47,10 +47,10 @@ def write_run(page: Page, document: ScenarioDocument, seed: int, summary: Fields
 
 def write_findings(page: Page, found: Sequence[Finding]) -> None:
     """The first finding stands out."""
-    for index, one in enumerate(found):
-        (page.item if index else page.verdict)(one.tone, one.sentence)
-        if one.detail:
-            page.prose(one.detail, indent=2)
+    for index, finding in enumerate(found):
+        (page.item if index else page.verdict)(finding.tone, finding.sentence)
+        if finding.detail:
+            page.prose(finding.detail, indent=2)
 
 
 def write_context(page: Page, document: ScenarioDocument, *more: str, like: Sequence[ScenarioDocument] = ()) -> None:
@@ -79,10 +79,10 @@ def action_text(action: Fields) -> str:
 def metric_figures(summary: Fields) -> Iterator[Figure]:
     """The system's own metrics. Those that share a title are told apart by their keys."""
     metrics = summary.rows("metrics")
-    titles = Counter(one.text("title") for one in metrics)
-    for one in metrics:
-        title = one.text("title") or titled(one.text("key"))
-        yield Figure(title if titles[title] < 2 else f"{title} ({one.text('key')})", quantity(one.get("value"), one.text("unit")))
+    titles = Counter(metric.text("title") for metric in metrics)
+    for metric in metrics:
+        title = metric.text("title") or titled(metric.text("key"))
+        yield Figure(title if titles[title] < 2 else f"{title} ({metric.text('key')})", quantity(metric.get("value"), metric.text("unit")))
 
 
 def _described(document: ScenarioDocument) -> list[str]:
@@ -100,15 +100,15 @@ def _refused(page: Page, refused: Sequence[tuple[Action, str]]) -> None:
 
 
 def _checks(page: Page, document: ScenarioDocument, summary: Fields) -> None:
-    violated = {one.text("property"): one.number("at_ns") for one in summary.rows("breaches")}
+    violated = {violation.text("property"): violation.number("at_ns") for violation in summary.rows("breaches")}
     page.section("Invariants")
-    page.checks((Tone.BAD, one.sentence, Styled(f"violated at {moment(violated[one.key])}", "red")) if one.key in violated
-                else (Tone.GOOD, one.sentence, "") for one in invariants(document, summary))
+    page.checks((Tone.BAD, check.sentence, Styled(f"violated at {moment(violated[check.key])}", "red")) if check.key in violated
+                else (Tone.GOOD, check.sentence, "") for check in invariants(document, summary))
     reached = summary.part("reached")
     page.section("Coverage checks")
-    page.checks((Tone.NOTE, one.sentence, Styled("not reached", "dim")) if reached.number(one.key) is None
-                else (Tone.GOOD, one.sentence, f"at {moment(reached.number(one.key))}")
-                for one in document.facts.properties if one.key in reached.raw)
+    page.checks((Tone.NOTE, check.sentence, Styled("not reached", "dim")) if reached.number(check.key) is None
+                else (Tone.GOOD, check.sentence, f"at {moment(reached.number(check.key))}")
+                for check in document.facts.properties if check.key in reached.raw)
 
 
 def _operations(page: Page, summary: Fields) -> None:

@@ -27,20 +27,21 @@ def findings(document: ScenarioDocument, summary: Fields) -> list[Finding]:
     found = [*_violations(document, summary), *load]
     if not summary.rows("breaches") and (checked := invariants(document, summary)):
         found.append(Finding(Tone.GOOD, f"No invariant violated ({len(checked)} checked)."))
-    found = sorted(found, key=lambda one: _SEVERITY.index(one.tone)) or [Finding(Tone.NOTE, "The run finished. It has no invariants.")]
+    found = sorted(found, key=lambda finding: _SEVERITY.index(finding.tone))
+    found = found or [Finding(Tone.NOTE, "The run finished. It has no invariants.")]
     return [*found, *_wrong_results(document, summary), *([] if load else _operations(summary))]
 
 
 def invariants(document: ScenarioDocument, summary: Fields) -> list[Property]:
     """The invariants that the run was checked against."""
     if "promises" in summary.raw:
-        return [one for one in document.facts.properties if one.key in summary.texts("promises")]
-    return [one for one in document.facts.properties if one.always and one.applies(document.options)]
+        return [check for check in document.facts.properties if check.key in summary.texts("promises")]
+    return [check for check in document.facts.properties if check.always and check.applies(document.options)]
 
 
 def invariant_sentence(document: ScenarioDocument, key: str) -> str:
     """What the invariant `key` states."""
-    return next((one.sentence for one in document.facts.properties if one.key == key), key)
+    return next((check.sentence for check in document.facts.properties if check.key == key), key)
 
 
 def violation_detail(violation: Fields) -> str:
@@ -56,9 +57,9 @@ def _filled(stored: object) -> str:
 
 
 def _violations(document: ScenarioDocument, summary: Fields) -> Iterator[Finding]:
-    for one in sorted(summary.rows("breaches"), key=lambda row: row.count("at_ns")):
-        sentence = invariant_sentence(document, one.text("property"))
-        yield Finding(Tone.BAD, f"Invariant violated at {moment(one.number('at_ns'))}: {sentence}", violation_detail(one))
+    for violation in sorted(summary.rows("breaches"), key=lambda row: row.count("at_ns")):
+        sentence = invariant_sentence(document, violation.text("property"))
+        yield Finding(Tone.BAD, f"Invariant violated at {moment(violation.number('at_ns'))}: {sentence}", violation_detail(violation))
 
 
 def _load(summary: Fields) -> Iterator[Finding]:

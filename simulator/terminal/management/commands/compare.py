@@ -92,8 +92,8 @@ class Command(TerminalCommand):
                 ["compare", *scenario, *words, *self.flags("vary", "seed"), *same, "--open"])
         documents = [run.scenario.document for run in comparison.runs.values()]
         vary = [] if words else self.flags("vary")
-        if not self.options["vary"] and all(one.config | {"strategy": 0} == documents[0].config | {"strategy": 0} for one in documents):
-            names = list({one.config.get("strategy", {}).get("name"): None for one in documents})
+        if not self.options["vary"] and all(lane.config | {"strategy": 0} == documents[0].config | {"strategy": 0} for lane in documents):
+            names = list({lane.config.get("strategy", {}).get("name"): None for lane in documents})
             vary = ["--vary", f"strategy={','.join(names)}"] if len(names) == len(documents) else []
         if vary and documents[0].facts.has_experiments:
             yield "Repeat it over many seeds, with confidence intervals:", command_line(["experiment", *scenario, *vary, *same])

@@ -133,4 +133,4 @@ def _next(kind: str, first: Fields) -> Iterator[tuple[str, list[str]]]:
 
         keys = [str(row["key"]) for row in scenarios() if row["system"] == first.text("system")]
         if keys:
-            yield "Hunt for a planted bug:", ["hunt", min(keys, key=lambda one: "bug" not in one), "--set", f"faulty={key}"]
+            yield "Hunt for a planted bug:", ["hunt", min(keys, key=lambda name: "bug" not in name), "--set", f"faulty={key}"]

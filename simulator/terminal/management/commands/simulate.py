@@ -70,7 +70,7 @@ class Command(TerminalCommand, simulate.Command):
             yield purpose, command_line(["simulate", *same, "--open"])
         if inputs.log or inputs.setup or inputs.journal or not scenario:
             return
-        if facts.kernel == "actors" and not facts.compiled and any(one.always for one in facts.properties):
+        if facts.kernel == "actors" and not facts.compiled and any(check.always for check in facts.properties):
             hunt = ["hunt", *scenario, *self.flags("pairs", "systems")]
             yield "Search many seeds under random faults, and shrink a failing one:", command_line(hunt)
         elif inputs.document.compare or (inputs.overridden and facts.kernel == "traffic"):
