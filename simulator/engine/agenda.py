@@ -6,6 +6,10 @@ BIRTH = ("", None)
 """The key of the timer that starts a node."""
 
 
+class Interrupted(Exception):
+    """Cluster.run has stopped between two events because `Cluster.interrupt` was called. It can be called again to continue."""
+
+
 def starting(world) -> list[str]:
     """The nodes that have yet to start, or to start again: their fields are as `begin` and the disk left them."""
     return [node.id for node in world.ordered if BIRTH in node.timers]

@@ -11,7 +11,7 @@ from heapq import heappop, heappush
 from types import GenericAlias
 
 from simulator.engine.actor import Crashed, Node, snake
-from simulator.engine.agenda import BIRTH, Kinds, Later
+from simulator.engine.agenda import BIRTH, Interrupted, Kinds, Later
 from simulator.engine.chance import dice
 from simulator.engine.disk import Disk, persist
 from simulator.engine.ledger import Ledger
@@ -191,6 +191,9 @@ class Cluster(Ledger):
     def _special(self, at: int, event: int, what, m, handler) -> None:
         """An event that is neither a plain delivery nor a plain timer."""
         if type(what) is Later:
+            if event < 0:
+                self.events -= 1  # an interruption is not an event
+                raise Interrupted
             self.now_ns, self.event = at, event
             self.rows[(event - self.base) * SIZE + FATE] = DELIVERED
             return what.run()
@@ -291,6 +294,10 @@ class Cluster(Ledger):
         """Have the engine itself do something: run() at `at_ns`."""
         event = self.row(at_ns, OUTSIDE, OUTSIDE, 0, ENGINE)
         heappush(self.heap, (at_ns, event, Later(run), None, None))
+
+    def interrupt(self) -> None:
+        """Have `run` raise Interrupted before the next event."""
+        heappush(self.heap, (self.now_ns, -1, Later(None), None, None))
 
     def note(self, node: Node, template: str, values: dict) -> None:
         """See Node.note."""

@@ -104,6 +104,8 @@ def perform(cluster, spec: ActionSpec, action: Action, by: str = "") -> None:
         cluster.facts.disturbed(cluster)
     cluster.action_row()
     values = {"target": action.target, **params} | (_doing(cluster, spec)(cluster, target, **params) or {})
+    if cluster.telling.trace is None:
+        return
     row = action.document() | {"params": params, "said": sentence(spec.done, values), "values": values}
     cluster.telling.action(cluster, row | ({"by": by} if by else {}))
 

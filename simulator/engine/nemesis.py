@@ -107,6 +107,11 @@ class Nemesis:
         self._draw_time(0)
 
     @property
+    def enabled(self) -> bool:
+        """Whether it has a rate, a fault that the system takes, and time to inject it."""
+        return self._rate > 0 and self.until_ns > 1
+
+    @property
     def next_ns(self) -> int:
         """The time of the next `strike`; several can fall on one instant, in their order."""
         return min(self._fault_ns, self._mends[0][0] if self._mends else NEVER)

@@ -1,13 +1,14 @@
 """A system of actors that runs: the Simulation contract over a Cluster."""
 
 from simulator.engine.action import Action, ActionRefused
+from simulator.engine.agenda import Interrupted
 from simulator.engine.faults import perform, specs
 from simulator.engine.checked_cluster import CheckedCluster
 from simulator.engine.checked_declarations import check_messages, check_unchecked_nodes, check_watches, with_distinct_keys
 from simulator.engine.cluster import Cluster
 from simulator.engine.failure import located
 from simulator.engine.fast_json import fast_lines
-from simulator.engine.nemesis import Nemesis
+from simulator.engine.guided_nemesis import nemesis_for
 from simulator.engine.recording import Recording
 from simulator.engine import script_systems, span
 from simulator.engine.system import System, system_named
@@ -63,7 +64,7 @@ class Protocol:
             check_messages(self.cluster)
             check_watches(self.cluster)
         kinds = [kind for kind in self._specs if kind not in facts.refuses]
-        self.nemesis = Nemesis(config.nemesis, seed, cut.duration_ns, kinds, tuple(facts.points))
+        self.nemesis = nemesis_for(config.nemesis, seed, cut.duration_ns, kinds, tuple(facts.points), self.cluster)
         self.recording = Recording(self.cluster, cut)
         self.recording.at_most = facts.sample or self.recording.at_most
         self.trace.settle = self.cluster.settle
@@ -78,6 +79,13 @@ class Protocol:
     def advance(self, until_ns: int) -> None:
         """Run every event with time <= until_ns. At equal times: events, then the sample, then the nemesis."""
         assert until_ns >= self.now_ns, "time runs forward"
+        while True:
+            try:
+                return self._advance(until_ns)
+            except Interrupted:
+                pass  # the nemesis has seen something, and its next_ns is now
+
+    def _advance(self, until_ns: int) -> None:
         while True:
             stop = min(until_ns, self.recording.next_ns if self.keep else until_ns, self.nemesis.next_ns)
             self.recording.gauges.run(stop)

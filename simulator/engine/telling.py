@@ -71,6 +71,7 @@ class Telling:
         self.settled_at = 0
         self._sent: Counter[int] = Counter()
         self.display = DisplayLog()
+        self.observer = None  # observer(node, names of the fields) is called after every change of a node
         self.revision = 0  # grows with every change of a node and every row
 
     def begun(self, node) -> None:
@@ -106,6 +107,8 @@ class Telling:
             watching = self._plan(names)
         if watching:
             self._look(world, node, watching)
+        if self.observer is not None:
+            self.observer(node, names)
 
     def _changed_unusually(self, world, node, handler, noted: tuple[str, ...]) -> tuple[str, ...]:
         """Compare every field. noted: those that have their rows already. Returns all that changed, in their order."""

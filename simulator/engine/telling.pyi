@@ -48,6 +48,7 @@ class Telling:
     hashed: int
     settled_at: int
     display: DisplayLog
+    observer: Callable[[Node, tuple[str, ...]], None] | None
     revision: int
     def __init__(
         self, trace: Trace | None, properties: tuple[Property, ...], cache: dict[object, object], timed: tuple[str, ...] = ()

@@ -145,6 +145,13 @@ class NemesisOptions(Option, title=N_("Nemesis")):
         "majority", N_("Protected nodes"), labels={"nobody": N_("none"), "majority": N_("a majority of the nodes in each role")},
         about=N_("Whether the nemesis keeps a majority of each role's nodes free of faults. Applies only to roles with three or more "
                  "nodes."))
+    strategy: Literal["auto", "uniform", "guided"] = quantity(
+        "auto", N_("Strategy"), omit_default=True, labels={"auto": N_("automatic"), "uniform": N_("uniform"), "guided": N_("guided")},
+        about=N_("Guided aims faults at leaders, elections and unsaved writes. Uniform picks times and targets at random. "
+                 "Automatic is guided in a hunt and uniform otherwise."))
+    vary: tuple[Literal["rate", "duration"], ...] = quantity(
+        (), N_("Varied by seed"), only_set=True, max_length=2,
+        about=N_("The settings that the guided strategy draws anew for each seed. A hunt fills in those that are not set."))
 
 
 class ActorConfig(Option):

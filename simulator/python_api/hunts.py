@@ -8,7 +8,7 @@ from typing import cast
 
 from simulator.judges.consistency.verdict import MODELS
 from simulator.python_api import display
-from simulator.python_api.arguments import ActionLike, Options, as_int, require_choice
+from simulator.python_api.arguments import ActionLike, Options, as_int, as_pairs, require_choice
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
 from simulator.python_api.hunt_search import Shrinking, Tally, search_seeds, shrink
 from simulator.python_api.pool import Progress
@@ -146,7 +146,7 @@ def hunt(scenario: Source, options: Options | None = None, *, seeds: int = 1000,
     loaded = load_scenario(scenario, options, actions=actions)
     with user_errors():
         search.check_seeds(first_seed, seeds, search.MAX_SEED)
-        document = search.hunted(loaded.document)
+        document = search.hunted(loaded.document, pairs=as_pairs(options))
         check_model(model or "", document.facts)
         if server is None:
             tally = search_seeds(document, range(first_seed, first_seed + seeds), model or "", jobs, progress, stop_at_first)

@@ -11,6 +11,7 @@ from simulator.engine.system import System, registered
 from simulator.engine.words import N_
 from simulator.runs.told import said
 from simulator.scenarios import validation
+from simulator.scenarios.hunts.strategy import SETTINGS
 
 NO_BUG = N_("None (correct implementation)")
 SHORT_CONFIG = 64 * 1024
@@ -95,6 +96,7 @@ def _schema(system: System) -> dict:
         titles = {spec.kind: spec.title for spec in system.actions}
         faults = nemesis["properties"]["faults"]["items"]
         faults["labels"] = {kind: titles[kind] for kind in faults["enum"] if kind in titles}
+        nemesis["properties"]["vary"]["items"]["labels"] = {name: nemesis["properties"][option]["title"] for name, option in SETTINGS.items()}
     return schema
 
 

@@ -9,7 +9,7 @@ from functools import cache
 import pytest
 
 from simulator.engine.system import registered
-from simulator.scenarios.hunts.search import expected_events, hunted
+from simulator.scenarios.hunts.search import expected_events, with_nemesis
 from tests.builtin import builtin, systems
 from tests.quick import played
 from tests.scenarios.expected_violations import expected
@@ -38,7 +38,7 @@ def scenarios_by_seed(system: str) -> dict[int, str]:
 def check(key: str, seed: int, nemesis: bool = False) -> None:
     """Run a scenario, and fail if it violates an invariant that it does not declare."""
     document = builtin()[key]
-    playing = played(hunted(document) if nemesis else document, seed)
+    playing = played(with_nemesis(document) if nemesis else document, seed)
     if document.system in PROTOCOLS:
         assert set(playing.breaches) <= expected(key), (key, seed)
     else:

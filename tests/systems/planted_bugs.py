@@ -10,7 +10,7 @@ from typing import Any
 
 from simulator.engine.clock import MS
 from simulator.scenarios.document import ScenarioDocument, parse, with_config
-from simulator.scenarios.hunts.search import hunted
+from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from tests.systems.architecture import diagrams, test_invariants, test_outbox, test_threats
 from tests.systems.edge import running as edge
@@ -65,8 +65,8 @@ def from_library(key: str, config: Config) -> Scenario:
 
 
 def with_usual_nemesis(scenario: Scenario) -> Scenario:
-    """The scenario as a hunt runs it."""
-    return lambda faulty, seed: hunted(scenario(faulty, seed))
+    """The scenario with a uniform nemesis at the rate of a hunt."""
+    return lambda faulty, seed: with_nemesis(scenario(faulty, seed))
 
 
 def _architecture() -> Iterator[Setup]:

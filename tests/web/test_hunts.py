@@ -294,3 +294,17 @@ def test_systems_say_what_protocols_promise(visitor):
 @pytest.mark.parametrize(("at_ns", "said"), [(0, "0.000"), (2_500, "0.000003"), (279_990_000, "0.280"), (1_227_400_000, "1.227")])
 def test_moments_of_a_list_have_as_many_digits(at_ns, said):
     assert seconds(at_ns) == f"{said}\N{NO-BREAK SPACE}s"
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize(("changes", "strategy", "vary"), [
+    ({}, "guided", ["rate", "duration"]), ({"rate_per_s": "3"}, "guided", ["duration"]), ({"strategy": "uniform"}, "uniform", [])])
+def test_the_form_varies_only_what_was_left_as_proposed(visitor, changes, strategy, vary):
+    Scenario.objects.create(key="plain", visibility="public", document=parse(
+        {"format": "distviz-scenario/1", "system": "paxos", "duration_s": 10}).document())
+    text = visitor.get("/hunts/new/?scenario=plain").content.decode()
+    assert '<option value="guided" selected>' in text and text.count("varies this from seed to seed") == 2
+    form = {"seeds": "2", "rate_per_s": "2.5", "mean_duration_ms": "500", "strategy": "guided", "faults": ["crash"]}
+    assert visitor.post("/hunts/new/?scenario=plain", form | changes).status_code == 302
+    nemesis = Hunt.objects.get().document["config"]["nemesis"]
+    assert (nemesis["strategy"], nemesis.get("vary", [])) == (strategy, vary)

@@ -22,6 +22,7 @@ from simulator.engine.words import N_
 from simulator.scenarios import play
 from simulator.scenarios.document import MAX_SEED, ScenarioDocument, with_config
 from simulator.scenarios.hunts.rejection import rejection
+from simulator.scenarios.hunts.strategy import guided_options, nemesis_options_in
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import expected_work
 
@@ -111,8 +112,18 @@ def expected_events(document: ScenarioDocument) -> float:
     return expected_work(document, document.deeds(), {})
 
 
-def hunted(document: ScenarioDocument, overrides: dict | None = None) -> ScenarioDocument:
-    """`document` as it is hunted: `overrides` laid over its Config, and its nemesis on.
+def hunted(document: ScenarioDocument, overrides: dict | None = None, pairs: Iterable[str] = ()) -> ScenarioDocument:
+    """`document` as it is hunted: `with_nemesis`, and the guided strategy unless it or `overrides` ask for the uniform one.
+
+    pairs: the KEY=VALUE settings that are in `document` already. Like `overrides`, they are kept even where they equal a default.
+    """
+    made = with_nemesis(document, overrides)
+    changes = guided_options(document, made, {*(overrides or {}).get("nemesis", {}), *nemesis_options_in(pairs)})
+    return with_config(made, {"nemesis": changes}) if changes else made
+
+
+def with_nemesis(document: ScenarioDocument, overrides: dict | None = None) -> ScenarioDocument:
+    """`document` with `overrides` laid over its Config, and its nemesis on.
 
     Where the nemesis sleeps and `overrides` do not say how often it strikes, it strikes FAULTS_A_RUN times in
     a Run. Mistake where the system has no promises that could be broken.

@@ -11,7 +11,7 @@ from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import MS, NEVER, S
 from simulator.engine.deferred_compilation import current_budget
 from simulator.engine.faults import perform
-from simulator.engine.nemesis import Nemesis
+from simulator.engine.guided_nemesis import nemesis_for
 from simulator.engine.simulation import Plan
 from simulator.engine.standstill import StandstillDetector
 from simulator.engine.system import System
@@ -78,7 +78,7 @@ class Architecture:
             self.state, self._kernel = interpreted(self.state, self.program.strategies)
         self.cluster: World = World(self)
         self._specs = {spec.kind: spec for spec in facts.actions}
-        self.nemesis = Nemesis(config.nemesis, seed, cut.duration_ns, [kind for kind in self._specs if kind not in facts.refuses])
+        self.nemesis = nemesis_for(config.nemesis, seed, cut.duration_ns, [kind for kind in self._specs if kind not in facts.refuses])
         self.recording: SegmentWriter = SegmentWriter(self, cut)
         self.trace.settle = self.recording.drain
         self._callbacks: list[tuple[int, int, Callable[[], None]]] = []  # a heap of (time, order, callback)

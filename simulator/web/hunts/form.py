@@ -1,16 +1,19 @@
 """The form that starts a Hunt, read out of the JSON Schema of the system's Config.
 
 FORM: {"seeds", "first_seed" (as typed), "models": [{"key", "title", "chosen"}], "bugs": [{"key", "sentence", "chosen"}], "numbers": [{"name", "title", "unit",
- "about", "value", "bounds"}], "spares": [{"key", "title", "chosen"}], "faults": [{"key", "title", "chosen", "refused"}]}
+ "about", "value", "bounds"}], "spares": [{"key", "title", "chosen"}], "faults": [{"key", "title", "chosen", "refused"}],
+ "strategies": [{"key", "title", "chosen"}]}; a number also has "varies": whether each seed draws its own while it is left as proposed.
  The page adds "secret": whether the bug is for the reader to find, so that its sentence is told on demand only.
 """
 
 from django.utils.translation import gettext as _
 
+from simulator.scenarios.hunts.strategy import SETTINGS
 from simulator.web.sheet import bounds, resolved
 from simulator.web.words import after_number
 
 NUMBERS = ("rate_per_s", "mean_duration_ms", "until_share")
+STRATEGIES = ("guided", "uniform")
 
 
 def form_of(system: dict, proposal: dict, values: dict | None) -> dict:
@@ -21,22 +24,27 @@ def form_of(system: dict, proposal: dict, values: dict | None) -> dict:
     options = resolved(system["schema"]["properties"]["nemesis"], system["schema"])["properties"]
     bugs = [{"key": "none", "sentence": _("None (correct implementation)"), "chosen": chosen == "none"}]
     bugs += [{**twin, "chosen": twin["key"] == chosen} for twin in system["twins"]]
-    spare = options["spare"]
+    spare, strategy = options["spare"], options["strategy"]
+    varied = [SETTINGS[name] for name in proposal["config"]["nemesis"].get("vary", ())]
     return {
         "seeds": now["seeds"], "first_seed": now["first_seed"], "bugs": bugs,
         "models": [{"key": key, "title": title, "chosen": key == now["model"]} for key, title in proposal["models"].items()],
-        "numbers": [_number(name, options[name], nemesis[name]) for name in NUMBERS],
+        "numbers": [_number(name, options[name], nemesis[name]) | {"varies": name in varied} for name in NUMBERS],
+        "strategies": [{"key": key, "title": strategy["labels"][key], "chosen": key == nemesis.get("strategy")} for key in STRATEGIES],
         "spare_title": spare["title"], "spare_about": spare["description"],
         "spares": [{"key": key, "title": spare["labels"][key], "chosen": key == nemesis["spare"]} for key in spare["enum"]],
         "faults": _faults(system, options["faults"]["items"], nemesis["faults"]),
     }
 
 
-def asked(post, system: dict) -> dict:
+def asked(post, system: dict, proposal: dict) -> dict:
     """{"seeds", "first_seed", "model", "config": what differs from the scenario's} as a form was filled in, numbers where they are some."""
     numbers = {name: _typed(post[name]) for name in NUMBERS if name in post}
-    spare = {"spare": post["spare"]} if "spare" in post else {}
-    config = {"nemesis": {**numbers, **spare, "faults": post.getlist("faults")}}
+    choices = {name: post[name] for name in ("spare", "strategy") if name in post}
+    proposed = proposal["config"]["nemesis"]
+    unchanged = [name for name, option in SETTINGS.items() if numbers.get(option, proposed[option]) == proposed[option]]
+    vary = [name for name in proposed.get("vary", ()) if name in unchanged and post.get("strategy") != "uniform"]
+    config = {"nemesis": {**numbers, **choices, "vary": vary, "faults": post.getlist("faults")}}
     if system["twins"] and "faulty" in post:
         config["faulty"] = post["faulty"]
     return {"seeds": _typed(post.get("seeds", "")), "first_seed": _typed(post.get("first_seed", "1")), "model": post.get("model", ""), "config": config}

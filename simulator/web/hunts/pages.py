@@ -63,17 +63,18 @@ def new(request: HttpRequest):
         return render(request, "hunt_new.html", {"scenario": None, "form": None, "choices": offered, "page_data": data_of(request)})
     document = service.redacted_document(before or row, who)
     system = shown.system(document["system"])
+    proposal = service.proposed_hunt(document, before, request.GET.get("faulty"))
     values, refused = None, ""
     if request.method == "POST":
         if not who.may_create:
             return redirect(f"{reverse('login')}?next={request.get_full_path()}")
         try:
-            values = asked(request.POST, system)
+            values = asked(request.POST, system, proposal)
             made = service.create_hunt(document, who, values["seeds"], values["first_seed"], values["config"], row, model=values["model"])
             return redirect("hunt", id=made.pk)
         except Mistake as slip:
             refused = slip.say(_)
-    form = form_of(system, service.proposed_hunt(document, before, request.GET.get("faulty")), values)
+    form = form_of(system, proposal, values)
     form["secret"] = bool(row) and document["config"].get("faulty", "none") != "none" and "faulty" not in request.GET
     card = shown.card(row, who) if row else None
     return render(request, "hunt_new.html", {

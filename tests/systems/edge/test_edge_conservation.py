@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from simulator.engine.clock import S
-from simulator.scenarios.hunts.search import hunted
+from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.edge import losses
@@ -69,7 +69,7 @@ def test_the_summary_adds_up_at_any_time_under_a_nemesis(some):
                                  "update-in-waves"])
 def test_built_in_scenarios_add_up_under_a_nemesis(key):
     for seed in (1, 2):
-        checked(hunted(builtin()[f"edge-{key}"]), seed)
+        checked(with_nemesis(builtin()[f"edge-{key}"]), seed)
 
 
 def test_a_reading_is_not_dropped_while_another_copy_of_it_can_arrive():

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from simulator.engine.nemesis import PALETTE
-from simulator.scenarios.hunts.search import hunted
+from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.map_reduce import attempts
@@ -46,7 +46,7 @@ def assert_conserved(scenario, seed: int) -> bool:
 def test_conservation_in_scenario_and_hunt(key):
     assert_conserved(builtin()[key], 1)
     for seed in range(1, 4):
-        assert_conserved(hunted(builtin()[key]), seed)
+        assert_conserved(with_nemesis(builtin()[key]), seed)
 
 
 @pytest.mark.parametrize("some", seeds(2, 40))

@@ -9,7 +9,7 @@ import pytest
 from simulator.engine.action import ActionRefused
 from simulator.engine.nemesis import PALETTE
 from simulator.scenarios.document import with_config
-from simulator.scenarios.hunts.search import hunted
+from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.map_reduce import batched_shuffle, elision, heartbeats
@@ -71,7 +71,7 @@ def test_elision_preserves_scenario(key):
 def test_elision_preserves_hunt(key):
     scenario = builtin()[key]
     for seed in range(1, 4):
-        assert_same(hunted(scenario), seed)
+        assert_same(with_nemesis(scenario), seed)
 
 
 @pytest.mark.quick_rows("usual")

@@ -8,7 +8,7 @@ from simulator.engine.action import Action
 from simulator.engine.clock import MS, S
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.transactions.judging import judge
-from simulator.scenarios.hunts.search import hunted
+from simulator.scenarios.hunts.search import with_nemesis
 from simulator.scenarios.library import builtin
 from simulator.systems.replicated_store.transactions.workloads import OPENING, WORKLOADS, balance
 from tests.proof import seeds
@@ -59,7 +59,7 @@ def test_hunt_of_1000_seeds_finds_no_violation(isolation, tried):
     """Every invariant holds and the checker agrees, rotating through the workloads."""
     for seed in tried:
         config = {"replication": {"name": "transactions", "isolation": isolation, "workload": list(WORKLOADS)[seed % len(WORKLOADS)]}}
-        document = hunted(builtin()["store-write-skew"], config | {"keys": 4})
+        document = with_nemesis(builtin()["store-write-skew"], config | {"keys": 4})
         playing = played(document, seed)
         assert not playing.breaches, (seed, playing.breaches)
         assert judge(of_rows(playing.told), (LEVELS[isolation],)).verdicts[0].verdict == "yes", seed

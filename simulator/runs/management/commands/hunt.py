@@ -51,7 +51,7 @@ class Command(BaseCommand):
         try:
             use_systems(systems, self.stderr)
             hunting.check_seeds(first_seed, seeds, hunting.MAX_SEED)
-            document = hunting.hunted(overridden(parse(document_in(scenario)["scenario"]), pairs))
+            document = hunting.hunted(overridden(parse(document_in(scenario)["scenario"]), pairs), pairs=pairs)
             check_model(model, document.facts)
             tally = self._search(document, range(first_seed, first_seed + seeds), model)
             found = tally | {"model": model, "rate": tally["violations"] / seeds, "interval": hunting.interval(tally["violations"], seeds),

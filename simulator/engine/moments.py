@@ -1,0 +1,84 @@
+"""Watches a running cluster for moments at which a fault is likely to matter, without knowing the protocol.
+
+It reads only what is the same with and without a trace, however the run is cut into windows: a seed must replay.
+"""
+
+from collections import Counter, deque
+from collections.abc import Callable
+
+from simulator.engine.actor import Node
+from simulator.engine.cluster import Cluster
+from simulator.engine.rows import ACTION, MESSAGE, ROW, SIZE, START
+
+RECENT_MESSAGES = 32
+
+Transition = tuple[type[Node], tuple[str, ...], int, int]
+"""The node's class, the fields that changed, and the kind and type of the event that changed them."""
+
+
+class Observer:
+    """Calls `notify(node, rare, unsaved)` after an event that changed a node, if either flag or `waiting` is set.
+
+    rare: this transition is new, or less frequent than the average one. An election is rare; a heartbeat is not.
+    unsaved: a durable field has changed and is not on the disk, and no message is held back for it.
+    deliveries: the number of messages that have changed their receiver.
+    """
+
+    def __init__(self, cluster: Cluster, notify: Callable[[Node, bool, bool], None]) -> None:
+        self.waiting = False
+        self.deliveries = 0
+        self._cluster, self._notify = cluster, notify
+        self._counts: dict[Transition, int] = {}
+        self._durable: dict[Transition, list[str]] = {}
+        self._total = 0
+        self._recent: deque[tuple[int, int]] = deque(maxlen=RECENT_MESSAGES)
+        cluster.telling.observer = self._changed
+
+    def stop(self) -> None:
+        """Observe no more."""
+        self._cluster.telling.observer = None
+
+    def peers(self, node: Node) -> list[str]:
+        """During `notify`: the sender of the message that `node` has handled, and the receivers of those that it has sent."""
+        cluster = self._cluster
+        own = (cluster.event - cluster.base) * SIZE
+        *_, src, _dst, _kind, _fate, what = ROW.unpack_from(cluster.rows, own)
+        indexes = [src] if what == MESSAGE else []
+        for place in range(len(cluster.rows) - SIZE, own, -SIZE):
+            _sent_ns, _at_ns, cause, _src, dst, _kind, _fate, what = ROW.unpack_from(cluster.rows, place)
+            if cause != cluster.event:
+                break
+            if what == MESSAGE:
+                indexes.append(dst)
+        return [cluster.ordered[index].id for index in indexes if index != node.index]
+
+    def receivers(self, node: str) -> set[str]:
+        """The nodes that `node` has sent a message to. That a link exists says nothing: a gauge may have created it."""
+        return {dst for dst, link in self._cluster.nodes[node].links.items() if link.ways}
+
+    def hubs(self) -> list[str]:
+        """The nodes that have recently used the most links. In most protocols that is the leader or the coordinator."""
+        links = Counter(index for link in dict.fromkeys(self._recent) for index in link)
+        most = max(links.values(), default=0)
+        return [self._cluster.ordered[index].id for index, count in links.items() if count == most]
+
+    def _changed(self, node: Node, names: tuple[str, ...]) -> None:
+        cluster, counts = self._cluster, self._counts
+        _sent_ns, _at_ns, _cause, src, dst, kind, _fate, what = ROW.unpack_from(cluster.rows, (cluster.event - cluster.base) * SIZE)
+        if what == MESSAGE:
+            self.deliveries += 1
+            self._recent.append((src, dst))
+        elif what == ACTION:
+            return
+        transition = (node.__class__, names, kind, what)
+        count = counts[transition] = counts.get(transition, 0) + 1
+        self._total += 1
+        if count == 1:
+            self._durable[transition] = [name for name in names if name in type(node).durable and what != START]
+        rare = count == 1 or count * len(counts) <= self._total
+        unsaved = False
+        for name in self._durable[transition]:
+            if node.disk.holds.get(name) != node.__dict__[name] and not node.disk.outbox:
+                unsaved = True
+        if rare or unsaved or self.waiting:
+            self._notify(node, rare, unsaved)

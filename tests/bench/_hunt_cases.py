@@ -1,0 +1,108 @@
+"""The cases of the hunt benchmark: every planted bug of every built-in system, hunted in two ways.
+
+"plain" is `distviz hunt SCENARIO --set faulty=BUG` on a built-in scenario. "tuned" is the bug's setup in
+tests/systems/planted_bugs.py, where most workloads and nemeses were chosen to expose that bug.
+"""
+
+import time
+from collections.abc import Callable, Iterator
+from functools import cache, partial
+from itertools import count
+from typing import NamedTuple
+
+from simulator.scenarios.document import ScenarioDocument, with_config
+from simulator.scenarios.hunts.search import hunted, search
+from simulator.scenarios.library import builtin
+from tests.systems.planted_bugs import Setup, setups
+
+SCENARIOS = {
+    "architecture": "architecture-bug-to-find", "edge": "edge-bug-to-find", "federated_learning": "federated-old-answer",
+    "map_reduce": "mapreduce-word-count", "multi_paxos": "multi-paxos-steady", "paxos": "paxos-duel", "raft": "raft-first-election",
+    "replicated_log": "log-first-records", "replicated_store": "store-cut-consistent", "sharded_files": "hdfs-safe-mode",
+    "two_phase_commit": "commit-crash-before-prepare"}
+SPECIAL_SCENARIOS = {
+    "architecture-outbox": ["marks_before_it_sends"],
+    "edge-two-sites-one-value": ["vectors_are_summed"],
+    "federated-masked-sum": ["masks_of_dropouts_stay"],
+    "mapreduce-mean-combiner": ["averages_averages"],
+    "raft-lease-and-clock": ["lease_is_too_long"],
+    "raft-membership": ["changes_two_servers_at_once"],
+    "log-late-write": ["late_writes_taken"],
+    "log-group-two-owners": ["hands_partitions_over_early"],
+    "log-group-lost-work": ["commits_before_the_work"],
+    "store-failover": ["missing_fence", "reads_without_checking"],
+    "store-causal": ["forgets_sessions", "does_not_wait_for_dependencies"],
+    "store-eventual": ["read_repair_is_missing", "hints_go_before_they_arrive"],
+    "store-in-doubt": ["lets_go_before_the_decision", "reads_before_the_decision"],
+    "store-write-skew": ["reads_the_latest", "commits_without_checking"],
+    "record-append": ["lease_is_not_waited_out", "version_is_not_raised", "counts_without_an_answer", "acknowledges_before_it_stores"],
+    "hdfs-pipeline": ["acknowledges_before_storing", "generation_stamp_not_bumped", "copies_corrupt_replicas"],
+    "hdfs-fencing": ["missing_fence"]}
+"""For the bugs in code that the system's usual scenario does not run."""
+NO_SCENARIO = {
+    "saves_up_growth", "believes_all", "takes_any_cookie", "one_limit_for_all", "refuses_after_work", "crowds_environments",
+    "lends_what_is_reserved", "overlooks_slow_starts", "mixes_tenants", "forgets_events", "silence_is_health", "budget_is_not_stored",
+    "forgets_before_it_has_arrived", "goes_on_behind_the_fence", "acknowledges_before_the_replicas"}
+"""Bugs without a plain case: only scenarios that take about a second for each seed, or special workloads, run their code."""
+
+
+class Case(NamedTuple):
+    """A planted bug, and its scenario by the value of `faulty` and the seed."""
+
+    bug: str
+    scenario: Callable[[str, int], ScenarioDocument]
+
+
+class Trial(NamedTuple):
+    """One seed of a hunt."""
+
+    seed: int
+    found: bool
+    events: int
+    cpu_s: float
+
+
+@cache
+def cases() -> dict[str, Case]:
+    """All cases, by "plain/SYSTEM-BUG" or "tuned/SYSTEM-BUG"."""
+    found = {}
+    for setup in setups().values():
+        if setup.variant not in ("", "nemesis"):  # "nemesis" replaces a scripted schedule, which leaves nothing to search for
+            continue
+        name = f"{setup.system}-{setup.bug}"
+        found[f"tuned/{name}"] = Case(setup.bug, setup.scenario)
+        if setup.bug not in NO_SCENARIO:
+            found[f"plain/{name}"] = Case(setup.bug, partial(_built_in, scenario_key(setup)))
+    return dict(sorted(found.items()))
+
+
+def scenario_key(setup: Setup) -> str:
+    """The built-in scenario of a bug's plain case."""
+    special = [key for key, bugs in SPECIAL_SCENARIOS.items() if setup.bug in bugs and builtin()[key].system == setup.system]
+    return special[0] if special else SCENARIOS[setup.system]
+
+
+def trials(case: Case, overrides: dict, first_seed: int, finds: int, cap_s: float) -> Iterator[Trial]:
+    """Hunt seed by seed, until `finds` seeds have violated an invariant or `cap_s` CPU-seconds are spent."""
+    spent_s, scenario, document = 0.0, None, None
+    for seed in count(first_seed):
+        if (made := case.scenario(case.bug, seed)) is not scenario and (scenario is None or made.config != scenario.config):
+            scenario, document = made, hunted(made, overrides)
+        if seed == first_seed:
+            search(document, [0])  # imports, caches and compiled kernels are not part of the search
+        began = time.process_time()
+        tally = search(document, [seed])
+        trial = Trial(seed, bool(tally["violations"]), tally["events"], time.process_time() - began)
+        yield trial
+        spent_s, finds = spent_s + trial.cpu_s, finds - trial.found
+        if not finds or spent_s >= cap_s:
+            return
+
+
+def _built_in(key: str, faulty: str, _seed: int) -> ScenarioDocument:
+    return _with_bug(key, faulty)
+
+
+@cache
+def _with_bug(key: str, faulty: str) -> ScenarioDocument:
+    return with_config(builtin()[key], {"faulty": faulty})
