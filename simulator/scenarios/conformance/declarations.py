@@ -120,7 +120,9 @@ def planted_bugs_match(subject: Subject) -> Iterator[Finding]:
                           source.definition(subject.config.__name__))
         return
     choices = get_args(option.annotation)
-    if missing := [bug for bug in ("none", *bugs) if bug not in choices]:
+    if not choices:
+        yield warning("The option faulty accepts any value, also a misspelt one.", f"Declare it as {wanted}.", source.definition("faulty"))
+    elif missing := [bug for bug in ("none", *bugs) if bug not in choices]:
         yield failure(f"The option faulty does not offer {', '.join(missing)}.", f"Declare it as {wanted}.", source.definition("faulty"))
     if undeclared := [str(choice) for choice in choices if choice != "none" and choice not in bugs]:
         yield warning(f"planted_bugs= does not describe {', '.join(undeclared)}.", "Add a sentence that names the missing rule.",

@@ -75,6 +75,7 @@ MISTAKES = {
         "option": (FAILURE, "Did you mean lease_ms?", {"options.lease_ms * MS))": "options.leese_ms * MS))  # here"}),
         "lacks": (FAILURE, "Did you mean no_fencing?", {'lacks("no_fencing"):': 'lacks("no_fence"):  # here'}),
         "bug not offered": (FAILURE, "does not offer no_fencing", {'"none", "no_fencing"]': '"none"]'} | marked('"Planted bug")')),
+        "any bug": (WARNING, "accepts any value", {'Literal["none", "no_fencing"]': "str"} | marked('"Planted bug")')),
         "bug by default": (FAILURE, "default of faulty", {'quantity("none", "Planted bug")': 'quantity("no_fencing", "Bug")  # here'}),
         "list": (FAILURE, "Storage.log contains a list. Use a tuple", in_begin("self.log = []  # here")),
     },
