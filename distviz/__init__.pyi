@@ -2,22 +2,22 @@
 
 from celery import Celery
 
+from simulator.python_api.architectures import read_compose as read_compose
+from simulator.python_api.architectures import read_traces as read_traces
 from simulator.python_api.checks import Check as Check
 from simulator.python_api.checks import check as check
 from simulator.python_api.comparisons import Comparison as Comparison
 from simulator.python_api.comparisons import compare as compare
 from simulator.python_api.errors import DistvizError as DistvizError
 from simulator.python_api.errors import InvariantViolation as InvariantViolation
-from simulator.python_api.experiments import Experiment as Experiment
+from simulator.python_api.experiment_results import Experiment as Experiment
 from simulator.python_api.experiments import experiment as experiment
 from simulator.python_api.hunts import Hunt as Hunt
 from simulator.python_api.hunts import hunt as hunt
 from simulator.python_api.readers import Log as Log
 from simulator.python_api.readers import ProxyConfig as ProxyConfig
-from simulator.python_api.readers import read_compose as read_compose
 from simulator.python_api.readers import read_log as read_log
 from simulator.python_api.readers import read_proxy_config as read_proxy_config
-from simulator.python_api.readers import read_traces as read_traces
 from simulator.python_api.runs import Run as Run
 from simulator.python_api.runs import Violation as Violation
 from simulator.python_api.runs import simulate as simulate

@@ -15,7 +15,7 @@ from tests.tools.modules_js import breaches
 
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"
-FLOORS = ("web", "runs", "importers", "scenarios", "systems", "judges", "parts", "engine")
+FLOORS = ("terminal", "python_api", "web", "runs", "importers", "scenarios", "systems", "judges", "parts", "engine")
 PURE = ("engine", "parts", "judges", "systems")
 
 

@@ -14,7 +14,8 @@ _MODULES = {
     "experiments": ("Experiment", "experiment"),
     "hunts": ("Hunt", "hunt"),
     "checks": ("Check", "check"),
-    "readers": ("Log", "ProxyConfig", "read_log", "read_proxy_config", "read_traces", "read_compose"),
+    "readers": ("Log", "ProxyConfig", "read_log", "read_proxy_config"),
+    "architectures": ("read_traces", "read_compose"),
 }
 _HOMES = {name: module for module, names in _MODULES.items() for name in names}
 

@@ -1,6 +1,7 @@
 """Converts the API's Python arguments to the JSON values that scenarios hold."""
 
 import json
+import os
 from collections.abc import Mapping, Sequence
 from math import isfinite
 from numbers import Integral, Real
@@ -10,6 +11,7 @@ from simulator.engine.clock import ns_from_s
 from simulator.python_api.errors import DistvizError
 from simulator.scenarios.spelling import did_you_mean
 
+File: TypeAlias = str | os.PathLike[str]
 Options: TypeAlias = Mapping[str, object]
 """Values by dotted path."""
 ActionLike: TypeAlias = Sequence[object] | Mapping[str, object]
@@ -56,6 +58,14 @@ def action_document(action: ActionLike, number: int) -> Mapping[str, object]:
 def as_int(value: int) -> int:
     """A NumPy integer as an int. Anything else is left for the caller to validate."""
     return int(value) if isinstance(value, Integral) and not isinstance(value, bool) else value
+
+
+def file_name(path: object) -> str:
+    """`path` for the command line's readers, to which "-" would mean standard input."""
+    if not isinstance(path, str | os.PathLike):
+        raise DistvizError(f"path must be the path of a file, not {type(path).__name__}.", "path")
+    name = os.path.expanduser(os.fspath(path))
+    return "./-" if name == "-" else name
 
 
 def require_choice(name: str, value: object, choices: Sequence[str]) -> None:

@@ -125,7 +125,7 @@ def check(history: HistorySource, models: str | Sequence[str] = (), *, initial: 
     hints = Hints(None if initial is ... else (json.loads(as_json(initial, "initial")),), data_type)
     with user_errors():
         found = [_of_run(history)] if isinstance(history, Run) and hints == Hints() else histories(_texts(history), hints)
-        return Check([verdicts.shown(one) | verdicts.judgement(one, wanted) for one in found])
+        return Check([verdicts.shown(parsed) | verdicts.judgement(parsed, wanted) for parsed in found])
 
 
 def _of_run(run: Run) -> UploadedHistory:

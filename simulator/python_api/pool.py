@@ -89,21 +89,30 @@ class Pool:
 
     def _feed(self, function: Callable[[*Arguments], Result], tasks: "_Tasks[tuple[*Arguments], Result]") -> None:
         signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])  # workers inherit the mask: Ctrl-C is for the caller to handle
-        tasks.over.wait(max(0, self._start_at - time.monotonic()))
+        if tasks.over.wait(max(0, self._start_at - time.monotonic())):
+            return
+        # Until a worker is ready, the caller may finish without it. A failure here recurs with the first task, and is reported then.
+        self._submit(_load, (function,)).exception()
         while not (tasks.over.is_set() or self._closed) and (task := tasks.take(remote=True)):
             each, future, _remote = task
-            try:
-                future.set_result(self._submit(function, each).result())
-            except BaseException as error:
+            sent = self._submit(function, each)
+            if error := sent.exception():
                 future.set_exception(error)
                 return
+            future.set_result(sent.result())
 
     def _submit(self, function: Callable[[*Arguments], Result], each: tuple[*Arguments]) -> Future[Result]:
-        with self._lock:
-            if self._closed:
-                raise RuntimeError("the pool is closed")
-            self._executor = self._executor or _start(self.jobs - 1)
-            return self._executor.submit(function, *each)
+        """Never raises: if the task cannot be sent, the future holds the reason."""
+        try:
+            with self._lock:
+                if self._closed:
+                    raise RuntimeError("the pool is closed")
+                self._executor = self._executor or _start(self.jobs - 1)
+                return self._executor.submit(function, *each)
+        except Exception as error:
+            failed = Future[Result]()
+            failed.set_exception(error)
+            return failed
 
 
 Task = TypeVar("Task")
@@ -161,6 +170,10 @@ def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: 
         if loaded is None or loaded.stamp != stamp:
             raise RuntimeError(f"{path} has changed since it was loaded")
     import_systems(systems)
+
+
+def _load(_function: object) -> None:
+    """Receiving the argument imports its module."""
 
 
 def _exit_with(parent: int) -> None:

@@ -1,25 +1,18 @@
-"""Reads request logs, proxy configurations, traces, Compose files and Kubernetes manifests."""
+"""Reads request logs and proxy configurations."""
 
-import json
-import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TYPE_CHECKING
 
-from simulator.python_api.arguments import as_int, as_json
+from simulator.python_api.arguments import File, as_int, as_json, file_name
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.tables import Table
 from simulator.runs.management import simulation_inputs
 
 if TYPE_CHECKING:
     from simulator.importers.proxies import ProxySetup
-    from simulator.python_api.scenarios import Scenario
     from simulator.scenarios.recordings.recording import Recording
-
-File: TypeAlias = str | os.PathLike[str]
-Cores: TypeAlias = float | Mapping[str, float] | None
-"""The cores of every service whose file states none, or cores by service."""
 
 
 @dataclass(frozen=True, repr=False, eq=False)
@@ -100,7 +93,7 @@ class Log:
 def read_proxy_config(path: File, upstream: str | None = None) -> ProxyConfig:
     """Read nginx.conf, the output of `nginx -T`, haproxy.cfg or Envoy YAML. `upstream` selects one if there are several."""
     with user_errors():
-        return ProxyConfig(simulation_inputs.read_proxy_setup(_name(path), upstream))
+        return ProxyConfig(simulation_inputs.read_proxy_setup(file_name(path), upstream))
 
 
 def read_log(path: File, mapping: Mapping[str, object] | None = None, *, proxy_config: ProxyConfig | None = None,
@@ -119,37 +112,4 @@ def read_log(path: File, mapping: Mapping[str, object] | None = None, *, proxy_c
     given = simulation_inputs.Options(mapping=as_json(mapping, "mapping") if mapping else None, today=servers, workers=workers,
                                       today_strategy=strategy)
     with user_errors():
-        return Log(simulation_inputs.read_log(_name(path), given, proxy_config.setup if proxy_config else None), proxy_config, servers)
-
-
-def read_traces(path: File | Sequence[File], *, cores: Cores = None, sampling_rate: float | None = None) -> "Scenario":
-    """An architecture scenario from Jaeger, Zipkin or OpenTelemetry JSON: a file, an archive, a folder or several files.
-
-    sampling_rate: the fraction of requests that were traced.
-    """
-    return _architecture(path, cores, None if sampling_rate is None else str(sampling_rate), None)
-
-
-def read_compose(path: File | Sequence[File], *, cores: Cores = None, rate_per_s: float | None = None) -> "Scenario":
-    """An architecture scenario from a Compose file or Kubernetes manifests, under a load of `rate_per_s` requests per second."""
-    return _architecture(path, cores, None, rate_per_s)
-
-
-def _architecture(path: File | Sequence[File], cores: Cores, sampling_rate: str | None, rate_per_s: float | None) -> "Scenario":
-    from simulator.python_api.scenarios import load_scenario
-    from simulator.runs.management.import_inputs import imported
-
-    names = [_name(file) for file in (path if isinstance(path, list | tuple) and path else [path])]
-    if isinstance(cores, Mapping):
-        cores_text: str | None = ",".join(f"{service}={count}" for service, count in cores.items()) or None
-    else:
-        cores_text = None if cores is None else str(cores)
-    with user_errors():
-        return load_scenario(json.loads(json.dumps(imported(names, cores_text, sampling_rate, rate_per_s))))
-
-
-def _name(path: object) -> str:
-    if not isinstance(path, str | os.PathLike):
-        raise DistvizError(f"path must be the path of a file, not {type(path).__name__}.", "path")
-    name = os.path.expanduser(os.fspath(path))
-    return "./-" if name == "-" else name
+        return Log(simulation_inputs.read_log(file_name(path), given, proxy_config.setup if proxy_config else None), proxy_config, servers)
