@@ -9,7 +9,7 @@ from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files
 from simulator.runs.custom_systems.load_errors import LoadError, error_at, line_of
-from simulator.scenarios.default_scenario import default_scenario
+from simulator.scenarios.default_scenario import DURATION_S, default_scenario  # noqa: F401  a released name
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.json_lines import line_of_field
 from simulator.scenarios.library import builtin_files

@@ -10,11 +10,11 @@ from simulator.runs import Phrase
 JsonObject = dict[str, object]
 
 
-def translated_verdicts(checked: Mapping[str, object]) -> JsonObject:
+def translated_verdicts(judged: Mapping[str, object]) -> JsonObject:
     """The result of a check in the active language. Each "sentence" becomes "said"."""
-    verdicts = [_translated(row) for row in _rows(checked, "verdicts")]
-    anomalies = [_translated(row) | {"steps": [_translated(step) for step in _rows(row, "steps")]} for row in _rows(checked, "isolation")]
-    return {**checked, "verdicts": verdicts, **({"isolation": anomalies} if anomalies else {})}
+    verdicts = [_translated(row) for row in _rows(judged, "verdicts")]
+    anomalies = [_translated(row) | {"steps": [_translated(step) for step in _rows(row, "steps")]} for row in _rows(judged, "isolation")]
+    return {**judged, "verdicts": verdicts, **({"isolation": anomalies} if anomalies else {})}
 
 
 def _rows(parent: Mapping[str, object], name: str) -> list[JsonObject]:

@@ -37,12 +37,12 @@ def form_of(system: dict, proposal: dict, values: dict | None) -> dict:
     }
 
 
-def asked(post, system: dict, proposal: dict) -> dict:
+def asked(post, system: dict, proposal: dict | None = None) -> dict:
     """{"seeds", "first_seed", "model", "config": what differs from the scenario's} as a form was filled in, numbers where they are some."""
     numbers = {name: _typed(post[name]) for name in NUMBERS if name in post}
     choices = {name: post[name] for name in ("spare", "strategy") if name in post}
-    proposed = proposal["config"]["nemesis"]
-    unchanged = [name for name, option in SETTINGS.items() if numbers.get(option, proposed[option]) == proposed[option]]
+    proposed = proposal["config"]["nemesis"] if proposal else {}
+    unchanged = [name for name, option in SETTINGS.items() if option not in numbers or numbers[option] == proposed.get(option)]
     vary = [name for name in proposed.get("vary", ()) if name in unchanged and post.get("strategy") != "uniform"]
     config = {"nemesis": {**numbers, **choices, "vary": vary, "faults": post.getlist("faults")}}
     if system["twins"] and "faulty" in post:
