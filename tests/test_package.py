@@ -34,7 +34,11 @@ def test_wheel_has_all_runtime_files_and_declares_dependencies(wheel):
     assert {name.partition("/")[0] for name in names if ".dist-info/" not in name} == {"distviz", "simulator"}
     listed = about["METADATA"].lower().splitlines()
     asked = [line.removeprefix("requires-dist: ") for line in listed if line.startswith("requires-dist")]
-    assert set(map(Requirement, asked)) == set(declared(RUNTIME))
+    required = [Requirement(line) for line in asked]
+    optional = [requirement for requirement in required if "extra" in str(requirement.marker)]
+    assert set(required) - set(optional) == set(declared(RUNTIME))
+    assert {(requirement.name, str(requirement.marker)) for requirement in optional} == {
+        ("pandas", 'extra == "pandas"'), ("polars", 'extra == "polars"')}
     assert "distviz = distviz.__main__:main" in about["entry_points.txt"]
 
 
