@@ -311,4 +311,4 @@ def _risk(rare: bool, unsaved: bool) -> float:
 
 
 def _between(side: list[str], rest: list[str]) -> list[tuple[str, str]]:
-    return [link for one in side for other in rest for link in ((one, other), (other, one))]
+    return [link for node in side for other in rest for link in ((node, other), (other, node))]
