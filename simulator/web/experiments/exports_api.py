@@ -155,7 +155,8 @@ class RecordsJSON(Table):
 def _records(row: Experiment, who) -> Iterator[str]:
     yield "["
     for number, cell in enumerate(export_records(row)):
-        yield "," * bool(number) + json.dumps(service.redact(cell, row, who))
+        tail = cell.pop("tail")  # only numbers, but Base64 can look like the endpoint "/"
+        yield "," * bool(number) + json.dumps(service.redact(cell, row, who) | {"tail": tail})
     yield "]"
 
 
