@@ -29,12 +29,12 @@ _current: ContextVar[Budget | None] = ContextVar("interpretation_budget", defaul
 
 
 @contextmanager
-def deferring(on_compile: Callable[[], None]) -> Iterator[None]:
-    """Give the runs that are prepared in this block one budget. `on_compile` is called before a kernel is compiled.
+def deferring(on_compile: Callable[[], None], work: float = 1.0) -> Iterator[None]:
+    """Give the runs that are prepared in this block one budget of `work`. `on_compile` is called before a kernel is compiled.
 
     A block inside another one shares the outer budget.
     """
-    token = _current.set(_current.get() or Budget(on_compile))
+    token = _current.set(_current.get() or Budget(on_compile, work))
     try:
         yield
     finally:

@@ -8,8 +8,8 @@ from simulator.terminal.run_verdict import Finding, invariant_sentence, violatio
 from simulator.terminal.units import counted, moment, number, percent, quantity
 
 
-def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fields) -> Finding:
-    """Write everything about a hunt and return its verdict. found: what --json prints."""
+def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fields, stop_at_first: bool = False) -> Finding:
+    """Write everything about a hunt and return its verdict. seeds: those that ran. found: what --json prints."""
     findings = _findings(document, found)
     write_findings(page, findings)
     write_context(page, document, f"seed {seeds[0]}" if len(seeds) == 1 else f"seeds {seeds[0]} to {seeds[-1]}")
@@ -20,6 +20,8 @@ def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fiel
                   Figure("Violation rate", percent(found.number("rate")), f"95 % CI: {low} to {high}"),
                   Figure("Fault rate", quantity(Fields(document.config).get("nemesis.rate_per_s"), "1/s")),
                   Figure("Events", number(found.number("events")))])
+    if stop_at_first and found.count("violations"):
+        page.prose(Styled("The search stopped at the first failing seed, so the rate tends to be too high.", "dim"))
     if found.part("shrunk"):
         _schedule(page, found.part("shrunk"))
     return findings[0]

@@ -1,5 +1,6 @@
 """Commands and the Python API interpret small runs whose kernel is not compiled, and compile for large ones."""
 
+import json
 import sys
 
 import pytest
@@ -14,6 +15,7 @@ from simulator.systems.architecture import simulation as architecture
 from simulator.systems.load_balancer import deferral
 from simulator.systems.load_balancer import simulation as load_balancer
 from simulator.systems.load_balancer.kernel import compiled_kernel
+from tests.terminal.screens import piped
 
 pytestmark = [pytest.mark.proof, pytest.mark.skipif(not compiled.POSSIBLE, reason="needs Numba")]
 
@@ -51,6 +53,15 @@ def test_replications_are_interpreted_with_the_same_result(cold, document):
     expected = record(document, 1, 0, {})
     with compile_on_demand():
         assert repr(record(document, 1, 0, {})) == repr(expected)
+
+
+@pytest.mark.parametrize("document", ["architecture-account-limit"], indirect=True)
+@pytest.mark.parametrize("words", [("hunt", "--seeds", "1"), ("experiment", "--seeds", "3", "--vary", "parts.0.arrivals.rate_per_s=50,90")])
+def test_commands_report_that_they_compile(cold, document, words, tmp_path, monkeypatch, capsys):
+    monkeypatch.setattr(sys.stderr, "isatty", lambda: True)
+    (file := tmp_path / "scenario.json").write_text(json.dumps(document.document()))
+    piped(words[0], file, *words[1:], "--jobs", "1")
+    assert capsys.readouterr().err == f"\r{NOTICE}\n"
 
 
 def test_a_cached_kernel_is_used(document):

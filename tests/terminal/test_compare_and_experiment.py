@@ -62,8 +62,11 @@ def test_an_experiment_is_that_of_the_api_in_every_format(tmp_path):
 
 
 def test_compare_suggests_an_experiment_that_runs():
-    repeat = suggested(shown("compare", "calm", *SHORT, "random", "power_of_two"))[-1]
-    assert repeat[0] == "experiment" and len(as_json(*repeat, "--seeds", "2", "--jobs", "1")["cells"]) == 2
+    words = ("compare", "calm", *SHORT, "random", 'strategy={"name":"power_of_two","choices":3}')
+    repeat = suggested(shown(*words))[-1]
+    [axis] = as_json(*repeat, "--seeds", "2", "--jobs", "1")["axes"]
+    assert repeat[0] == "experiment"
+    assert [(found["value"]["name"], found["value"].get("choices")) for found in axis["values"]] == [("random", None), ("power_of_two", 3)]
 
 
 @pytest.mark.parametrize(("words", "sentence"), [

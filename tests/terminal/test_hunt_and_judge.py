@@ -41,6 +41,15 @@ def test_a_hunt_without_a_violation_saves_nothing(tmp_path):
     assert suggested(text) == [["hunt", "paxos-one-proposer", "--first-seed", "4", "--seeds", "30"]]
 
 
+def test_a_hunt_that_stops_at_the_first_violation_reports_the_seeds_that_ran():
+    found = as_json(*HUNT, "--stop-at-first")
+    ran = found["earliest"][0]["seed"]
+    assert ran < 60 and (found["done"], found["violations"], found["rate"]) == (ran, 1, 1 / ran)
+    assert found == as_json(*HUNT, "--seeds", ran)
+    text = flat(shown(*HUNT, "--stop-at-first"))
+    assert f"1 of {ran} seed" in text and "to 60" not in text and "stopped at the first failing seed" in text
+
+
 def test_the_output_of_a_hunt_does_not_depend_on_jobs(monkeypatch):
     monkeypatch.setattr("simulator.python_api.pool.START_AFTER_S", 0)
     released = StringIO()
@@ -50,6 +59,7 @@ def test_the_output_of_a_hunt_does_not_depend_on_jobs(monkeypatch):
 
 @pytest.mark.parametrize(("words", "sentence"), [
     (["--jobs", "0"], "--jobs must be from 1"), (["--token", "x"], "Add --server"), (["--server", "nowhere"], "--server must be a URL"),
+    (["--server", "nowhere", "--stop-at-first"], "--stop-at-first cannot be combined"),
     (["--server", "nowhere", "--jobs", "2"], "cannot be combined"), (["--output", "no/such/folder.json"], "does not exist")])
 def test_wrong_options_of_a_hunt_get_one_sentence(words, sentence):
     with pytest.raises(CommandError, match=sentence):

@@ -54,7 +54,8 @@ class Command(BaseCommand):
             document = hunting.hunted(overridden(parse(document_in(scenario)["scenario"]), pairs), pairs=pairs)
             check_model(model, document.facts)
             tally = self._search(document, range(first_seed, first_seed + seeds), model)
-            found = tally | {"model": model, "rate": tally["violations"] / seeds, "interval": hunting.interval(tally["violations"], seeds),
+            violations, done = tally["violations"], tally["done"]
+            found = tally | {"model": model, "rate": violations / done, "interval": hunting.interval(violations, done),
                              "shrunk": self._shrink(document, tally)}
         except Mistake as mistake:
             raise CommandError(str(mistake.sentence)) from None

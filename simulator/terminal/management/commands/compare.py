@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from simulator.runs.kernels import compile_on_demand
 from simulator.runs.management.options import add_systems, use_systems
 from simulator.runs.management.scenario_files import builtin_files
 from simulator.terminal.arguments import add_inputs, texts, varied
@@ -15,6 +16,7 @@ from simulator.terminal.errors import reported_errors
 
 if TYPE_CHECKING:
     from simulator.python_api.comparisons import Comparison
+    from simulator.scenarios.document import ScenarioDocument
 
 
 class Command(TerminalCommand):
@@ -46,7 +48,7 @@ class Command(TerminalCommand):
 
     def handle(self, *args: object, systems: Path | None = None, **options: object) -> None:
         """Print the comparison."""
-        with reported_errors(self):
+        with reported_errors(self), compile_on_demand():  # reading a log also simulates
             use_systems(systems, self.stderr)
             name, words = self._positionals()
             with self.start() as progress:
@@ -92,11 +94,19 @@ class Command(TerminalCommand):
                 ["compare", *scenario, *words, *self.flags("vary", "seed"), *same, "--open"])
         documents = [run.scenario.document for run in comparison.runs.values()]
         vary = [] if words else self.flags("vary")
-        if not self.options["vary"] and all(lane.config | {"strategy": 0} == documents[0].config | {"strategy": 0} for lane in documents):
-            names = list({lane.config.get("strategy", {}).get("name"): None for lane in documents})
+        only_strategies_differ = all(lane.config | {"strategy": 0} == documents[0].config | {"strategy": 0} for lane in documents)
+        if not self.options["vary"] and documents[0].system == "load_balancer" and only_strategies_differ:
+            names = list(dict.fromkeys(map(_strategy_value, documents)))
             vary = ["--vary", f"strategy={','.join(names)}"] if len(names) == len(documents) else []
         if vary and documents[0].facts.has_experiments:
             yield "Repeat it over many seeds, with confidence intervals:", command_line(["experiment", *scenario, *vary, *same])
+
+
+def _strategy_value(document: "ScenarioDocument") -> str:
+    """A load balancer's strategy as a value for --vary: its name, or JSON if an option differs from its default."""
+    name = str(document.config["strategy"]["name"])
+    options = {"name": name} | document.options.model_dump(mode="json", exclude_defaults=True, include={"strategy"}).get("strategy", {})
+    return json.dumps(options, separators=(",", ":")) if len(options) > 1 else name
 
 
 def _json(comparison: "Comparison", lanes: Mapping[str, Mapping[str, object]]) -> str:

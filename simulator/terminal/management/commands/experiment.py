@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING
 
 from django.core.management.base import CommandError
 
+from simulator.runs.kernels import compile_on_demand
 from simulator.runs.management.options import add_systems, use_systems
-from simulator.terminal.arguments import add_inputs, add_output, add_workers, output_path, texts, varied, workers
+from simulator.terminal.arguments import add_inputs, add_output, add_workers, output_path, texts, value_of, varied, workers
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import EXIT_CODES, INPUT_OPTIONS, TerminalCommand, command_line
 from simulator.terminal.errors import reported_errors, with_flag
@@ -58,7 +59,7 @@ class Command(TerminalCommand):
         path = output_path(options)
         if path and path.suffix.lower() not in SUFFIXES:
             raise CommandError(f"--output must end in {', '.join(SUFFIXES[:-1])} or {SUFFIXES[-1]}.")
-        with reported_errors(self):
+        with reported_errors(self), compile_on_demand():  # reading a log also simulates
             use_systems(systems, self.stderr)
             with self.start():
                 result = self._run(scenario, *(options[name] for name in ("seeds", "first_seed", "warm_up")))  # type: ignore[arg-type]
@@ -85,7 +86,7 @@ class Command(TerminalCommand):
         if len(axes) < len(values):
             raise CommandError("--vary has the same option twice, under different names.")
         pairs = [pair.partition("=") for pair in texts(self.options, "pairs")]
-        resampling = {key: json.loads(text) for key, _equals, text in pairs if key.endswith("resampled")}  # else the API turns it on
+        resampling = {key: value_of(text) for key, _equals, text in pairs if key.endswith("resampled")}  # else the API turns it on
         try:
             return experiment(scenario, axes or None, options=resampling, seeds=seeds, first_seed=first_seed, warm_up_s=warm_up_s,
                               jobs=jobs, server=server, token=token, progress=self.progress.step("Simulating", "runs"))

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from django.core.management.base import CommandError
 
+from simulator.runs.kernels import compile_at_once
 from simulator.runs.management.commands import hunt
 from simulator.terminal.arguments import add_output, add_workers, output_path, workers
 from simulator.terminal.browser import add_open, show
@@ -31,6 +32,8 @@ class Command(TerminalCommand, hunt.Command):
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
         super().add_arguments(parser)
+        parser.add_argument("--stop-at-first", action="store_true", help=(
+            "end with the first seed that has a violation; the rate is then that of the seeds that ran, and tends to be too high"))
         add_workers(parser)
         add_output(parser, "save the scenario with the minimal fault schedule, for simulate and as a regression test")
         add_open(parser, "the minimal failing run")
@@ -38,7 +41,9 @@ class Command(TerminalCommand, hunt.Command):
     def handle(self, *args: object, **options: object) -> None:
         """Print the result, then save and open the failing run."""
         path = output_path(options)
-        with self.start():
+        if options.get("stop_at_first") and options.get("server") is not None:
+            raise CommandError("A server always runs all seeds, so --stop-at-first cannot be combined with --server.")
+        with compile_at_once(), self.start():
             super().handle(*args, **options)
         if self._failing is None:
             if path or options.get("open"):
@@ -61,7 +66,9 @@ class Command(TerminalCommand, hunt.Command):
         self._seeds, self._from_server, update = seeds, None, self.progress.step("Searching", "seeds")
         try:
             if server is None:
-                return search_seeds(document, seeds, model, jobs, update)
+                tally = search_seeds(document, seeds, model, jobs, update, bool(self.options.get("stop_at_first")))
+                self._seeds = seeds[:Fields(tally).count("done")]
+                return tally
             from simulator.python_api.remote import remote_hunt
 
             tally, shrinking = remote_hunt(server, token, document, seeds[0], len(seeds), model, update)
@@ -91,13 +98,15 @@ class Command(TerminalCommand, hunt.Command):
         from simulator.terminal.run_report import write_ending
 
         page = Page(self.screen)
-        write_ending(page, write_hunt(page, document, self._seeds, result), self._next())
+        verdict = write_hunt(page, document, self._seeds, result, bool(self.options.get("stop_at_first")))
+        write_ending(page, verdict, self._next())
         return page.render()
 
     def _next(self) -> Iterator[tuple[str, str]]:
         same = ["hunt", str(self.options["scenario"]), *self.flags("pairs", "model", "systems")]
         if self._failing is None:
             more = ["--first-seed", str(self._seeds.stop), "--seeds", str(10 * len(self._seeds)), *self.flags("jobs", "server")]
+            more += ["--stop-at-first"] * bool(self.options.get("stop_at_first"))
             yield "Search further seeds:", command_line([*same, *more])
         elif self.options["output"]:
             replay = ["simulate", str(self.options["output"]), *self.flags("systems")]
