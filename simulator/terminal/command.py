@@ -88,7 +88,8 @@ class TerminalCommand(BaseCommand):
 
     def say(self, line: str) -> None:
         """Write a line that is no error to standard error."""
-        self.progress.close()
+        if hasattr(self, "progress"):  # an error can come before `start`
+            self.progress.close()
         self.stderr.write(Screen.of(self.stderr).safe(line), style_func=str)
 
     def flags(self, *names: str) -> list[str]:

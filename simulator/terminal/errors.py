@@ -11,10 +11,14 @@ from simulator.terminal.command import TerminalCommand
 
 _FLAGS = {"seeds": "--seeds", "first_seed": "--first-seed", "warm_up_s": "--warm-up", "axes": "--vary", "server": "--server",
           "token": "--token"}
+_ADVICE = {"pass it as token": "pass it as --token or in DISTVIZ_TOKEN", "Pass an API token as token": "Pass an API token as --token",
+           "pass it as server": "pass it as --server", "leave out server": "leave out --server", "with load_systems()": "with --systems"}
 
 
 def with_flag(message: str) -> str:
-    """A message of the Python API, with the option in place of the argument that it begins with."""
+    """A message of the Python API, with options in place of the arguments that it names."""
+    for in_python, on_command_line in _ADVICE.items():
+        message = message.replace(in_python, on_command_line)
     return re.sub(rf"^({'|'.join(_FLAGS)})(?= must )", lambda name: _FLAGS[name[1]], message)
 
 

@@ -34,7 +34,8 @@ def write_experiment(page: Page, experiment: Experiment) -> Finding:
                     for result, good in zip(overview[last], passed, strict=True)])
     page.section("Configurations")
     page.table([*names, last], list(zip(*columns, strict=True)), "<" * axes + ">" * (len(columns) - axes), keys=axes)
-    page.prose(Styled("Each figure is the mean over the seeds ± its 95 % confidence interval.", "dim"))
+    pooled = "" if "metrics" in summary.raw else " The p99 is that of the requests of all seeds together."
+    page.prose(Styled(f"Figures are means over the seeds ± their 95 % confidence intervals.{pooled}", "dim"))
     page.section("Findings")
     for finding in summary.part("answer.sentences").raw.values():  # one for each metric, and they repeat the verdict's beginning
         if new := [sentence for sentence in re.split(r"(?<=\.) ", str(finding)) if sentence not in verdict.sentence]:
