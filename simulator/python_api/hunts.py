@@ -15,6 +15,7 @@ from simulator.python_api.pool import Progress
 from simulator.python_api.runs import Run, Violation, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table
+from simulator.runs.kernels import compile_at_once
 from simulator.scenarios.hunts import minimization, search
 from simulator.scenarios.hunts.rejection import check_model
 
@@ -46,7 +47,7 @@ class Hunt:
         seeds = display.counted(self.seeds, "seed")
         if self.ok:
             return f"No violation of {self._model} in {seeds}." if self._model else f"No invariant violated in {seeds}."
-        return f"{f'Model {self._model}' if self._model else 'Invariant'} violated in {self.violations:,} of {seeds}."
+        return f"{f'Consistency model {self._model}' if self._model else 'Invariant'} violated in {self.violations:,} of {seeds}."
 
     @property
     def violation(self) -> Violation | None:
@@ -144,7 +145,7 @@ def hunt(scenario: Source, options: Options | None = None, *, seeds: int = 1000,
     if server is not None and stop_at_first:
         raise DistvizError("A server always runs all seeds, so stop_at_first cannot be combined with server.", "stop_at_first")
     loaded = load_scenario(scenario, options, actions=actions)
-    with user_errors():
+    with user_errors(), compile_at_once():
         search.check_seeds(first_seed, seeds, search.MAX_SEED)
         document = search.hunted(loaded.document, pairs=as_pairs(options))
         check_model(model or "", document.facts)

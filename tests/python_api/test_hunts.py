@@ -80,7 +80,7 @@ def test_a_correct_protocol_passes():
 
 def test_a_consistency_model_is_hunted():
     result = distviz.hunt("store-sequential", seeds=2, model="linearizable", jobs=1)
-    assert result.verdict.startswith("Model linearizable violated in") and result.table[0]["key"] == "linearizable"
+    assert result.verdict.startswith("Consistency model linearizable violated in") and result.table[0]["key"] == "linearizable"
     assert distviz.check(result.minimal_run).holds("linearizable") is False
 
 
