@@ -22,6 +22,8 @@ RATE_FACTORS = (0.15, 8)
 """The least and the greatest factor by which a varied rate differs from the option."""
 MAX_AHEAD = 3
 """Faults that may be injected before they are due. As many later ones are then skipped, which keeps the rate."""
+MAX_WAIT = 6
+"""State changes that a fault may wait for. The very next one would nearly always be the first step of an exchange."""
 MAX_REBOOTS = 60
 REBOOT_NS = 10_000
 MAX_ACTIONS = 700
@@ -31,6 +33,10 @@ MAX_GROUP = 10
 MAX_DELAY_MS = 86_400_000
 UNIFORM_CHANCE = 0.3
 """A fault without an aim is left to the uniform nemesis, which has other shapes: any link, or a partition with a bridge."""
+OUTLAST_SHARE = 4
+"""A timer that is more than this many mean fault durations away is outlasted less often."""
+SUSPENDING = ("pause", "delay_link")
+"""Faults after which a node acts on what it knew before, which is how a lease or a leadership is used after its end."""
 ATTEMPTS = 3
 """Fault types that are tried on a target."""
 
@@ -126,7 +132,7 @@ class GuidedNemesis(Nemesis):
             reason = "unsaved"
         elif rare and may_lead and draw > 1 - mix.rare_chance:
             reason = "rare"
-        elif observer.waiting:
+        elif observer.countdown == 1:
             reason = "due"
         else:
             return
@@ -139,7 +145,7 @@ class GuidedNemesis(Nemesis):
     def _follow(self, cluster: Cluster, aim: Aim) -> None:
         assert self._observer
         if aim.reason == "due":
-            self._observer.waiting = False
+            self._observer.countdown = 0
             hub = self._hub()
             self._inject(cluster, *((hub, [aim.node]) if hub and hub != aim.node else (aim.node, aim.peers)))
         elif aim.reason == "rare":
@@ -169,8 +175,8 @@ class GuidedNemesis(Nemesis):
             self._ahead -= 1
         elif self._is_spent() or self._skips_while_idle():
             return
-        elif observer and not observer.waiting and self._random() < self._mix.wait_chance:
-            observer.waiting = True
+        elif observer and not observer.countdown and self._random() < self._mix.wait_chance:
+            observer.countdown = 1 + self._chance.below(MAX_WAIT)
         elif hub := self._hub():
             self._inject(cluster, hub, [])
         elif self._mix.hub_chance and self._random() < UNIFORM_CHANCE:
@@ -193,6 +199,22 @@ class GuidedNemesis(Nemesis):
 
     def _end_ns(self, cluster: Cluster) -> int:
         return min(cluster.now_ns + 1 + int(self._chance.exponential(self._mean_ns)), self.until_ns)
+
+    def _outlasting_ns(self, cluster: Cluster, nodes: list[str]) -> int:
+        """Sometimes a duration that outlasts a timer of `nodes` or of the hub; else 0.
+
+        The longer the timer, the less often, so that such faults do not crowd out all others.
+        """
+        if not self._observer or not self._varies_duration or self._random() >= self._mix.outlast_chance:
+            return 0
+        left_ns = self.until_ns - cluster.now_ns
+        timeouts_ns = [ns for ns in self._observer.timeouts_ns([*nodes, *self._observer.hubs()]) if ns < left_ns]
+        if not timeouts_ns:
+            return 0
+        timeout_ns = max(timeouts_ns) if self._random() < 0.5 else self._pick(timeouts_ns)
+        if self._random() * timeout_ns > OUTLAST_SHARE * self._mean_ns:
+            return 0
+        return min(int(timeout_ns * (1 + self._random())), left_ns)
 
     # Where
 
@@ -223,10 +245,14 @@ class GuidedNemesis(Nemesis):
         """Queue the actions of one fault at `node`. peers: the nodes that it has just exchanged messages with."""
         if self._is_avoided(node):
             node, peers = self._pick(peers or [self._any_node(cluster) or node]), [node]
+        choices, outlasting_ns = list(kinds or self._mix.faults), self._outlasting_ns(cluster, [node, *peers])
+        if outlasting_ns:
+            choices += 2 * [kind for kind in choices if kind in SUSPENDING]
         for _ in range(ATTEMPTS):
-            fault, end_ns = PALETTE[self._pick(list(kinds or self._mix.faults))], self._end_ns(cluster)
+            fault = PALETTE[self._pick(choices)]
+            end_ns = cluster.now_ns + outlasting_ns if outlasting_ns and fault.does != "delay_link" else self._end_ns(cluster)
             if fault.at == "link":
-                self._hit_links(cluster, fault, node, peers, end_ns)
+                self._hit_links(cluster, fault, node, peers, end_ns, outlasting_ns or self._mean_ns * self._random())
             elif fault.at == "groups":
                 self._split(cluster, node, end_ns)
             else:
@@ -243,8 +269,11 @@ class GuidedNemesis(Nemesis):
         links = _between([node], [other for other in cluster.nodes if other != node]) if fault.does == "isolate" else []
         self._start(cluster, Wound(fault.does, node, fault.undo, undone, (node,) if fault.stops else ()), params, links, end_ns)
 
-    def _hit_links(self, cluster: Cluster, fault: Fault, node: str, peers: list[str], end_ns: int) -> None:
-        """In one direction: the link to one peer, the links to one role, or all links that the node uses."""
+    def _hit_links(self, cluster: Cluster, fault: Fault, node: str, peers: list[str], end_ns: int, delay_ns: float) -> None:
+        """In one direction: the link to one peer, the links to one role, or all links that the node uses.
+
+        delay_ns: for `delay_link` if the duration is varied. It is cut short so that every message arrives within the fault period.
+        """
         present = [other.id for other in cluster.ordered if other.id != node and other.engine_state != "removed"]
         used = self._observer.receivers(node) if self._observer else set()
         others = [other for other in present if other in used] or present
@@ -266,9 +295,9 @@ class GuidedNemesis(Nemesis):
             if link in cluster.cut or self._has(fault, target):
                 continue
             params, undone = self._params(cluster, fault, target)
-            if fault.does == "delay_link" and self._varies_duration:  # long enough for a timeout, but over when the faults are
-                longest_ms = min(self._mean_ns / MS, (self.until_ns - end_ns) / MS, MAX_DELAY_MS)
-                params = {"ms": float(f"{longest_ms * self._random():.3g}") or params["ms"]}
+            if fault.does == "delay_link" and self._varies_duration:
+                delay_ms = min(delay_ns / MS, (self.until_ns - end_ns) / MS, MAX_DELAY_MS)
+                params = {"ms": float(f"{delay_ms:.3g}") or params["ms"]}
             self._start(cluster, Wound(fault.does, target, fault.undo, undone, stopped), params, [link] * (fault.does == "cut"), end_ns)
 
     def _split(self, cluster: Cluster, node: str, end_ns: int) -> None:

@@ -4,11 +4,12 @@ It reads only what is the same with and without a trace, however the run is cut 
 """
 
 from collections import Counter, deque
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from simulator.engine.actor import Node
 from simulator.engine.cluster import Cluster
 from simulator.engine.rows import ACTION, MESSAGE, ROW, SIZE, START
+from simulator.engine.timers import clock_of
 
 RECENT_MESSAGES = 32
 
@@ -17,16 +18,16 @@ Transition = tuple[type[Node], tuple[str, ...], int, int]
 
 
 class Observer:
-    """Calls `notify(node, rare, unsaved)` after an event that changed a node, if either flag or `waiting` is set.
+    """Calls `notify(node, rare, unsaved)` after an event that changed a node, if either flag is set or `countdown` is 1.
 
     rare: this transition is new, or less frequent than the average one. An election is rare; a heartbeat is not.
     unsaved: a durable field has changed and is not on the disk, and no message is held back for it.
+    countdown: falls by one with each change until it is 1. 0 turns it off.
     deliveries: the number of messages that have changed their receiver.
     """
 
     def __init__(self, cluster: Cluster, notify: Callable[[Node, bool, bool], None]) -> None:
-        self.waiting = False
-        self.deliveries = 0
+        self.countdown = self.deliveries = 0
         self._cluster, self._notify = cluster, notify
         self._counts: dict[Transition, int] = {}
         self._durable: dict[Transition, list[str]] = {}
@@ -56,6 +57,15 @@ class Observer:
         """The nodes that `node` has sent a message to. That a link exists says nothing: a gauge may have created it."""
         return {dst for dst, link in self._cluster.nodes[node].links.items() if link.ways}
 
+    def timeouts_ns(self, nodes: Iterable[str]) -> list[int]:
+        """For each name of a timer that is pending at one of `nodes`, the time until the last such timer expires."""
+        latest: dict[str, int] = {}
+        for node in (self._cluster.nodes[id] for id in nodes):
+            now_ns = clock_of(node)
+            for key, (due_ns, _event) in node.timers.items():
+                latest[key[0]] = max(latest.get(key[0], 0), due_ns - now_ns)
+        return [left_ns for left_ns in latest.values() if left_ns > 0]
+
     def hubs(self) -> list[str]:
         """The nodes that have recently used the most links. In most protocols that is the leader or the coordinator."""
         links = Counter(index for link in dict.fromkeys(self._recent) for index in link)
@@ -80,5 +90,7 @@ class Observer:
         for name in self._durable[transition]:
             if node.disk.holds.get(name) != node.__dict__[name] and not node.disk.outbox:
                 unsaved = True
-        if rare or unsaved or self.waiting:
+        if rare or unsaved or self.countdown == 1:
             self._notify(node, rare, unsaved)
+        if self.countdown > 1:
+            self.countdown -= 1

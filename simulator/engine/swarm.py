@@ -31,7 +31,7 @@ class Mix(NamedTuple):
     concurrency: float
     """The mean number of faults in effect, if the rate is varied."""
     wait_chance: float
-    """A fault that is due waits for the next state change."""
+    """A fault that is due waits for one of the next state changes."""
     hub_chance: float
     """A fault that is due hits the node that talks to the most others. At 0 faults avoid that node, so that a job's master survives."""
     rare_chance: float
@@ -40,6 +40,8 @@ class Mix(NamedTuple):
     """A node with an unsaved change crashes."""
     follow_chance: float
     """A node of another role ends up on the target's side of a partition."""
+    outlast_chance: float
+    """A fault lasts until a pending timer, such as a lease, has expired, if the duration is varied."""
     sequel_chance: float
     """The repair of a fault brings the next one forward: it stops a node before those that fell behind can catch up."""
 
@@ -57,10 +59,11 @@ def draw_mix(seed: int, faults: Sequence[str]) -> Mix:
         uniform=random.below(10) == 0,
         faults=tuple(kind for kind in some for _ in range(WEIGHTS.get(kind, 1))),
         duration_share=LONGEST_SHARE * exp(-random.uniform() * log(DURATION_RANGE)),
-        concurrency=one_of((0.3, 0.6, 1)),
+        concurrency=one_of((0.4, 0.7, 1)),
         wait_chance=one_of((0.2, 0.9)),
         hub_chance=one_of((0, 0.3, 0.3, 0.8)),
         rare_chance=one_of((0, 0.1, 0.4)),
         reboot_chance=one_of((0, 0.9, 0.9)),
         follow_chance=one_of((0, 0.5, 0.5)),
+        outlast_chance=one_of((0, 0.7)),
         sequel_chance=one_of((0, 0.7)))

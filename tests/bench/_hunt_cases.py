@@ -44,6 +44,27 @@ NO_SCENARIO = {
     "lends_what_is_reserved", "overlooks_slow_starts", "mixes_tenants", "forgets_events", "silence_is_health", "budget_is_not_stored",
     "forgets_before_it_has_arrived", "goes_on_behind_the_fence", "acknowledges_before_the_replicas"}
 """Bugs without a plain case: only scenarios that take about a second for each seed, or special workloads, run their code."""
+HARDEST = (
+    "plain/federated_learning-answers_outlive_a_crash", "plain/map_reduce-output_is_not_renamed",
+    "plain/multi_paxos-duplicates_are_executed", "plain/multi_paxos-promise_is_not_persisted", "plain/multi_paxos-reads_without_asking",
+    "plain/paxos-adopts_any_value", "plain/paxos-promise_is_not_persisted", "plain/raft-reads_without_asking",
+    "plain/raft-takes_entries_without_checking", "plain/raft-vote_is_not_persisted", "plain/replicated_log-acknowledges_before_the_isr",
+    "plain/replicated_log-hands_partitions_over_early", "plain/replicated_store-reads_do_not_write_back",
+    "plain/sharded_files-counts_without_an_answer", "plain/sharded_files-lease_is_not_waited_out",
+    "plain/sharded_files-version_is_not_raised", "tuned/architecture-forgets_what_it_did", "tuned/architecture-fresh_timeouts",
+    "tuned/architecture-undoes_once", "tuned/federated_learning-answers_outlive_a_crash", "tuned/map_reduce-output_is_not_renamed",
+    "tuned/multi_paxos-reads_without_asking", "tuned/paxos-adopts_any_value", "tuned/raft-changes_two_servers_at_once",
+    "tuned/raft-commits_entries_of_old_terms", "tuned/raft-counts_itself_twice", "tuned/raft-lease_is_too_long",
+    "tuned/raft-reads_without_asking", "tuned/raft-vote_is_not_persisted", "tuned/replicated_log-acknowledges_before_the_isr",
+    "tuned/replicated_log-cuts_to_its_high_watermark", "tuned/replicated_log-hands_partitions_over_early",
+    "tuned/replicated_log-isr_used_before_it_is_stored", "tuned/replicated_log-late_writes_taken",
+    "tuned/replicated_log-sequences_forgotten", "tuned/replicated_store-reads_without_checking",
+    "tuned/sharded_files-generation_stamp_not_bumped", "tuned/sharded_files-lease_is_not_waited_out",
+    "tuned/sharded_files-missing_fence")
+"""The hardest quarter of each kind of case for the uniform nemesis, among the bugs that either strategy has exposed.
+
+They were ranked on seeds from 1. Ranking them on the seeds that are reported would favour the guided strategy.
+"""
 
 
 class Case(NamedTuple):
