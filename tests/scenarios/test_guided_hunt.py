@@ -6,6 +6,9 @@ import json
 import pytest
 from django.core.management import call_command
 
+from simulator.engine import script_systems
+from simulator.engine.hot_reload import clear_derived
+from simulator.engine.system import exchange
 from simulator.scenarios import play
 from simulator.scenarios.document import parse, with_config
 from simulator.scenarios.hunts import minimization
@@ -13,6 +16,7 @@ from simulator.scenarios.hunts.search import hunted, merged, search, tally_of
 from simulator.scenarios.library import builtin
 from tests.bench._hunt_cases import cases, scenario_key
 from tests.systems.planted_bugs import setups
+from tests.tools.lease_lock import define
 
 pytestmark = pytest.mark.proof
 
@@ -26,6 +30,15 @@ def paxos(**nemesis):
 
 def with_bug(key, bug, overrides=None):
     return hunted(with_config(builtin()[key], {"faulty": bug}), overrides)
+
+
+@pytest.fixture
+def lease_lock():
+    define()
+    yield parse({"format": "distviz-scenario/1", "system": "lease_lock", "duration_s": 10})
+    exchange(["lease_lock"], {})
+    del script_systems._definitions["lease_lock"]
+    clear_derived()
 
 
 def test_the_new_options_are_absent_from_a_scenario_that_does_not_set_them():
@@ -100,6 +113,14 @@ def test_a_lost_promise_shrinks_to_a_few_actions_with_a_restart():
 def test_guided_finds_a_rare_bug_at_least_three_times_as_often(key, bug, seeds):
     guided, uniform = (search(with_bug(key, bug, overrides), range(1, seeds + 1))["violations"] for overrides in (None, UNIFORM))
     assert guided >= 3 * max(uniform, 1)
+
+
+def test_a_lease_lock_without_fencing_fails_under_a_long_pause_or_delay(lease_lock):
+    document = hunted(with_config(lease_lock, {"faulty": "no_fencing"}))
+    tally = search(document, range(1, 301))
+    assert tally["violations"] >= 2
+    seeds = [found["seed"] for found in tally["earliest"]]
+    assert search(hunted(lease_lock), [*seeds, *range(301, 331)])["violations"] == 0
 
 
 @pytest.mark.parametrize("name", [name for name in cases() if name.startswith("tuned/")])
