@@ -109,7 +109,7 @@ class Storage(Node):
 
 @always(N_("Tokens of accepted writes never go down."), watch=("highest",))
 def tokens_rise(world: Any) -> Breach | None:
-    last, now = world.ghost.get("last", 0), world.node.highest
+    last, now = world.ghost.get("last", 0), world.disk("storage-0").get("highest", 0)
     world.ghost["last"] = now
     return Breach(N_("A write with token {now} came after {last}."), now=now, last=last) if 0 < now < last else None
 
@@ -163,9 +163,10 @@ def test_web_run_fails_with_same_error(own, who, mistake):
     assert re.search(said, service.run_json(run, who)["error"])
 
 
-def violations(own, source, faulty, seeds):
+def violations(own, source, faulty, seeds, strategy="auto"):
     own.save("lease_lock.py", source)
-    return search.search(search.hunted(parse(SCENARIO | {"config": {"faulty": faulty}})), range(1, seeds + 1))["violations"]
+    config = {"faulty": faulty, "nemesis": {"strategy": strategy}}
+    return search.search(search.hunted(parse(SCENARIO | {"config": config})), range(1, seeds + 1))["violations"]
 
 
 def test_hunt_finds_missing_fencing_regardless_of_field_name(own):
@@ -174,5 +175,5 @@ def test_hunt_finds_missing_fencing_regardless_of_field_name(own):
 
 @pytest.mark.proof
 def test_hunt_finds_violations_in_a_third_of_seeds_only_without_fencing(own):
-    assert 20 <= violations(own, FIXED, "no_fencing", 100) <= 45
+    assert 20 <= violations(own, FIXED, "no_fencing", 100, "uniform") <= 45
     assert violations(own, FIXED, "none", 100) == 0

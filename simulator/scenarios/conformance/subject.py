@@ -59,7 +59,7 @@ class Case:
 
     def hunted(self) -> "Case":
         """The same with the nemesis on, as `distviz hunt` runs it."""
-        return replace(self, document=hunted(self.document), is_hunt=True)
+        return replace(self, document=hunted(self.document, pairs=self.settings), is_hunt=True)
 
     def command(self, seed: int) -> tuple[str, ...]:
         """The arguments of the `distviz` command that repeats a run."""

@@ -107,7 +107,10 @@ class Storage(Node[Config]):
 
 @always("The tokens of accepted writes never decrease.", watch=("highest",))
 def tokens_rise(world: World[Config]) -> Breach | None:
-    last, now = world.ghost.get("last", 0), node_as(world, Storage).highest
+    storage = node_as(world, Storage)
+    if world.disk(storage.id).get("highest", 0) != storage.highest:  # a write counts once it is on disk
+        return None
+    last, now = world.ghost.get("last", 0), storage.highest
     world.ghost["last"] = now
     return Breach("A write with token {now} came after {last}.", now=now, last=last) if 0 < now < last else None
 

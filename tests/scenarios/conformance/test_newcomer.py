@@ -122,7 +122,7 @@ def test_mypy_reports_misspellings_against_the_installed_package(wheel, tmp_path
         packed.extractall(packages, [name for name in packed.namelist() if name.endswith((".py", ".pyi", "py.typed"))])
     (packages / "needed.pth").write_text("\n".join(path for path in sys.path if path.endswith("site-packages")))
     misspelt = {"self.send(self.holder": "self.sned(self.holder", "= self.waiting[0]": "= self.wating[0]",
-                "options.lease_ms": "options.leese_ms", "Storage).highest": "Storage).higest", "m.token < self": "m.tokn < self",
+                "options.lease_ms": "options.leese_ms", "!= storage.highest": "!= storage.higest", "m.token < self": "m.tokn < self",
                 "config.clients": "config.client"}
     project.mkdir()
     (project / "correct.py").write_text(CORRECT, encoding="utf-8")
