@@ -73,16 +73,15 @@ def check_picks(strategy: Strategy, source: Source) -> Iterator[Finding]:
 
 def check_compilation(strategy: Strategy, source: Source) -> Iterator[Finding]:
     """Compile the strategy's own functions. A small run does not, so it would hide an error until a large one."""
-    from numba.core.errors import NumbaError, UnsupportedBytecodeError
-
     from simulator.systems.load_balancer.config import Config
     from simulator.systems.load_balancer.kernel.compilation import compiled_strategy
     from simulator.systems.load_balancer.kernel.initial_state import new_state
     from simulator.systems.load_balancer.simulation import NOBODY, NOTHING_RECORDED
 
+    state = new_state(Config(), SEED, NOTHING_RECORDED, NOBODY, 0, keep=True)
     try:
-        compiled_strategy(strategy, new_state(Config(), SEED, NOTHING_RECORDED, NOBODY, 0, keep=True))
-    except (NumbaError, UnsupportedBytecodeError, RuntimeError) as error:
+        compiled_strategy(strategy, state)
+    except Exception as error:  # Numba's errors have no common base class
         text = re.sub(r"\x1b\[\d*m", "", str(error))
         places = [source.at(own.path, int(line)) for path, line in COMPILER_LOCATION.findall(text) for own in source.files
                   if own.path.endswith(path.lstrip("./"))]
