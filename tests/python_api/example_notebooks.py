@@ -1,4 +1,4 @@
-"""Executes the notebooks in examples/ in a kernel of this interpreter."""
+"""Executes the notebooks in docs/examples in a kernel of this interpreter."""
 
 import asyncio
 import os
@@ -11,7 +11,7 @@ from jupyter_client.kernelspec import KernelSpecManager
 from nbclient import NotebookClient
 
 ROOT = Path(__file__).resolve().parents[2]
-EXAMPLES = ROOT / "examples"
+EXAMPLES = ROOT / "docs" / "examples"
 
 
 def executed(name: str, last_cell: str = "") -> dict[str, dict[str, str]]:
