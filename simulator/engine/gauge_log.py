@@ -22,6 +22,8 @@ UNITS_PER_SECOND = {"s": 1.0, "ms": 1000.0}
 AGE_TOLERANCE = 0.1
 """How far from one second per second an age may grow: the clocks of nodes drift."""
 
+NOTHING_TO_MEASURE = (ArithmeticError, LookupError, ValueError)
+
 Gauge = Callable[[Cluster], float | None]
 
 
@@ -32,6 +34,8 @@ class GaugeLog:
         self._cluster = cluster
         self._gauges: list[tuple[Gauge, float]] = [
             (gauge, UNITS_PER_SECOND.get(unit, 0.0)) for _title, unit, gauge in cluster.facts.gauges.values()]
+        self._ages = [index for index, (_gauge, units_per_second) in enumerate(self._gauges) if units_per_second]
+        self._values: list[float] = []  # those of the latest reading in this window
         self._rows: list[tuple[int, int, float, float]] = []
         self._latest: dict[int, tuple[int, float, float]] = {}
         self._revision = -1
@@ -43,7 +47,7 @@ class GaugeLog:
         """Begin a window with the value of every gauge, unless one has begun."""
         if self._open or not self._gauges:
             return
-        self._open, self._rows, self._latest, self._exact_until_ns = True, [], {}, NEVER
+        self._open, self._rows, self._latest, self._values, self._exact_until_ns = True, [], {}, [], NEVER
         self._readings_left = min(READINGS_PER_WINDOW, WORK_PER_WINDOW // _size(self._cluster))
         self.read()
 
@@ -76,8 +80,14 @@ class GaugeLog:
             return
         cluster, latest = self._cluster, self._latest
         now_ns, self._revision = cluster.now_ns, cluster.telling.revision
-        for index, (gauge, units_per_second) in enumerate(self._gauges):
-            value = _value(gauge, cluster) if values is None else values[index]
+        if values is None:
+            try:
+                values = [nan if (value := gauge(cluster)) is None else float(value) for gauge, _units in self._gauges]
+            except NOTHING_TO_MEASURE:
+                values = [_value(gauge, cluster) for gauge, _units in self._gauges]
+        unchanged, self._values = values == self._values, values
+        for index in self._ages if unchanged else range(len(values)):
+            value, (gauge, units_per_second) = values[index], self._gauges[index]
             per_s = _growth(gauge, cluster, value, units_per_second) if units_per_second else 0.0
             row = latest.get(index)
             if row is None or not ((value == row[1] and not per_s and not row[2]) or _predicts(row, now_ns, value, per_s)):
@@ -103,14 +113,15 @@ class GaugeLog:
 
 def _size(cluster: Cluster) -> int:
     """The number of nodes plus the entries of their dicts; at least 1."""
-    return 1 + sum(1 + sum(len(value) for value in vars(node).values() if isinstance(value, dict)) for node in cluster.ordered)
+    entries = [len(value) for node in cluster.ordered for value in vars(node).values() if isinstance(value, dict)]
+    return 1 + len(cluster.ordered) + sum(entries)
 
 
 def _value(gauge: Gauge, cluster: Cluster) -> float:
     """NaN where the gauge has nothing to measure, such as a maximum over no nodes. At a sample the same error fails the run."""
     try:
         value = gauge(cluster)
-    except (ArithmeticError, LookupError, ValueError):
+    except NOTHING_TO_MEASURE:
         return nan
     return nan if value is None else float(value)
 

@@ -3,15 +3,15 @@
 import re
 from array import array
 from itertools import count
-from operator import add
+from operator import add, itemgetter
 
-from simulator.engine.clock import NEVER
+from simulator.engine.clock import MS, NEVER
 from simulator.engine.cluster import BURST
 from simulator.engine.field_diff import WHOLE, edit, to_json
 from simulator.engine.gauge_log import GaugeLog
 from simulator.engine.plain import SCALARS, plain
 from simulator.engine.rows import CANCELLED, DELIVERED, DOWN, FATE, FATES, IN_FLIGHT, MESSAGE, OUTSIDE, ROW, SIZE, TIMER, WAITING
-from simulator.engine.totals import latency_ms
+from simulator.engine.totals import percentile_ms
 
 MESSAGES_AT_MOST = 5000
 """Messages of a Segment; beyond that every second, fourth, ... by its number. None in `Recording.at_most`: all."""
@@ -51,6 +51,7 @@ class Recording:
         self._before = self._counts()
         self._latencies = 0
         self._passing = False
+        self._measures = [measure for _title, _unit, measure in cluster.facts.gauges.values()]
         self.gauges = GaugeLog(cluster)
 
     def wake(self, now_ns: int) -> None:
@@ -67,19 +68,22 @@ class Recording:
 
     def sample(self) -> None:
         """Note counts, latencies and gauges at next_ns."""
-        cluster, now = self._cluster, self._counts()
-        spent = [one - before for one, before in zip(now, self._before, strict=True)]
-        in_flight = cluster.sent - sum(now[1:3]) - cluster.counts.dropped
-        latencies = cluster.telling.latencies_ns[self._latencies:]
-        latency = latency_ms(latencies)
-        values = [measure(cluster) for _title, _unit, measure in cluster.facts.gauges.values()]
-        gauges = [NAN if value is None else float(value) for value in values]
+        cluster, before, at_ns = self._cluster, self._before, self.next_ns
+        sent, delivered, lost, *_outcomes = now = self._before = self._counts()
+        mean_ms = p99_ms = NAN
+        if len(cluster.telling.latencies_ns) > self._latencies:
+            latencies = sorted(cluster.telling.latencies_ns[self._latencies:])
+            mean_ms, p99_ms = sum(latencies) / len(latencies) / MS, percentile_ms(latencies, 0.99)
+            self._latencies += len(latencies)
+        gauges = []
+        for measure in self._measures:
+            value = measure(cluster)
+            gauges.append(NAN if value is None else float(value))
         self.gauges.read(gauges)
-        nothing = float("nan")
-        self._samples.append((self.next_ns, *spent[:3], in_flight, *spent[3:], latency["mean"] if latencies else nothing,
-                              latency["p99"] if latencies else nothing, *gauges))
-        self._before, self._latencies = now, self._latencies + len(latencies)
-        self.next_ns = min(self.next_ns + self._cut.sample_ns, self._cut.duration_ns) if self.next_ns < self._cut.duration_ns else NEVER
+        self._samples.append((at_ns, sent - before[0], delivered - before[1], lost - before[2], sent - delivered - lost - cluster.counts.dropped,
+                              now[3] - before[3], now[4] - before[4], now[5] - before[5], mean_ms, p99_ms, *gauges))
+        end_ns = self._cut.duration_ns
+        self.next_ns = min(at_ns + self._cut.sample_ns, end_ns) if at_ns < end_ns else NEVER
 
     def _counts(self) -> tuple:
         counts, outcomes = self._cluster.counts, self._cluster.telling.outcomes
@@ -145,35 +149,45 @@ class Recording:
         while self.at_most is not None and len(entries) > self.at_most:
             stride *= 2
             entries = [entry for entry in entries if entry[0] % stride == 0]
-        bodies = [self._cluster.bodies[entry[0] - self._cluster.base] for entry in entries]
-        names = ("id", "sent_ns", "arrive_ns", "cause", "src", "dst", "kind", "fate")
-        types = "dddd" + "HHHB"
-        columns = {name: array(kind, [entry[place] for entry in entries])
-                   for place, (name, kind) in enumerate(zip(names, types, strict=True))}
-        columns["hue"] = array("i", [self.hue(m) for m in bodies] if self._cluster.facts.hue else [-1] * len(bodies))
+        every, base = self._cluster.bodies, self._cluster.base
+        bodies = [every[entry[0] - base] for entry in entries]
+        columns = _columns(("id", "sent_ns", "arrive_ns", "cause", "src", "dst", "kind", "fate"), "dddd" + "HHHB", entries)
+        columns["hue"] = array("i", map(self.hue, bodies) if self._cluster.facts.hue else [-1] * len(bodies))
         columns |= self._moments(entries)
-        values = [[value if type(value) in SCALARS else plain(value, self.known) for value in m] for m in bodies]
+        known = self.known
+        values = [[*m] if SCALARS.issuperset(map(type, m)) else [value if type(value) in SCALARS else plain(value, known) for value in m]
+                  for m in bodies]
         return ({"messages": columns, "bodies": values}, {"seen": seen, "kept": len(entries), "stride": stride})
 
     def _moments(self, entries: list[tuple]) -> dict:
         """Columns that few windows need: when a message came that had to wait or was taken from its way, and when
         one was lost, cut off or dropped. Without the column, or where it is NaN, that is when it arrives."""
         came, ends = self._cluster.came, self._cluster.ends
-        found = {"came_ns": [came.get(entry[0], NAN) for entry in entries], "end_ns": [ends.get(entry[0], NAN) for entry in entries]}
-        return {name: array("d", column) for name, column in found.items() if any(at_ns == at_ns for at_ns in column)}
+        found = {name: [times.get(entry[0], NAN) for entry in entries] for name, times in (("came_ns", came), ("end_ns", ends)) if times}
+        return {name: array("d", column) for name, column in found.items() if column.count(NAN) < len(column)}
 
     def _disks(self) -> list[dict]:
         """What got to the disks, or was lost with them, oldest first."""
         rows = []
         for node in self._cluster.ordered:
             for at_ns, before, values in node.disk.history:
-                written = {name: to_json(edit(before.get(name), value), self.known) for name, value in (values or {}).items()
-                           if name[0] != "_"}  # a keyframe has none of those either
-                row = {"at_ns": at_ns, "node": node.id, "fields": {name: how["value"] for name, how in written.items() if "value" in how}}
-                edits = {name: how["edit"] for name, how in written.items() if "edit" in how}
-                rows.append(row | ({"edits": edits} if edits else {}) | ({"wiped": True} if values is None else {}))
+                row, edits = {"at_ns": at_ns, "node": node.id, "fields": {}}, {}
+                for name, value in (values or {}).items():
+                    if name[0] == "_":  # a keyframe has none of those either
+                        continue
+                    if type(value) in SCALARS:
+                        row["fields"][name] = value
+                    elif "edit" in (how := to_json(edit(before.get(name), value), self.known)):
+                        edits[name] = how["edit"]
+                    else:
+                        row["fields"][name] = how["value"]
+                if edits:
+                    row["edits"] = edits
+                if values is None:
+                    row["wiped"] = True
+                rows.append(row)
             node.disk.history.clear()
-        return sorted(rows, key=lambda row: row["at_ns"])
+        return sorted(rows, key=itemgetter("at_ns"))
 
     def _forget_ends(self) -> None:
         """What is over is not asked for again; what waits still is."""
@@ -193,12 +207,9 @@ class Recording:
             about is not None for about in abouts) else {})
 
     def _timer_columns(self, shown: list[tuple]) -> dict:
-        return {
-            "id": array("d", [entry[0] for entry in shown]), "set_ns": array("d", [entry[1] for entry in shown]),
-            "due_ns": array("d", [entry[2] for entry in shown]), "cause": array("d", [entry[3] for entry in shown]),
-            "node": array("H", [entry[5] for entry in shown]), "kind": array("H", [entry[6] for entry in shown]),
-            "fate": array("B", [TIMER_FATES[entry[7]] for entry in shown]),
-        }
+        columns = _columns(("id", "set_ns", "due_ns", "cause", "src", "node", "kind", "fate"), "dddd" + "HHHB", shown)
+        del columns["src"]
+        return columns | {"fate": array("B", map(TIMER_FATES.__getitem__, columns["fate"]))}
 
     def _others(self, entries: list[tuple]) -> list[dict]:
         """Starts, Actions and what the engine did itself, for they are causes; `what` as in rows.py. Not for viewers."""
@@ -219,8 +230,7 @@ class Recording:
         types = "d" + "I" * 7 + "ff"
         gauges = tuple(self._cluster.facts.gauges)
         names = tuple(f"engine.{name}" if name in gauges else name for name in names)  # a gauge keeps its name, such as HDFS's "lost"
-        columns = {name: array(kind, [one[place] for one in self._samples]) for place, (name, kind)
-                   in enumerate(zip(names + gauges, types + "f" * len(gauges), strict=True))}
+        columns = _columns(names + gauges, types + "f" * len(gauges), self._samples)
         self._samples = []
         return columns
 
@@ -239,6 +249,11 @@ class Recording:
             "src": [ids[row[3]] if row[3] != OUTSIDE else None for row in found], "dst": [ids[row[4]] for row in found],
             "kind": [messages[row[5]] for row in found], "fate": [FATES[row[6]] for row in found],
         }
+
+
+def _columns(names: tuple[str, ...], types: str, rows: list[tuple]) -> dict[str, array]:
+    """The first columns of `rows` as arrays."""
+    return dict(zip(names, map(array, types, zip(*rows)) if rows else map(array, types)))
 
 
 def hue_of(cluster, value) -> int:

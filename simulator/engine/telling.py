@@ -316,7 +316,7 @@ def picture(node, known: dict | None = None) -> dict:
 
 def shown(fields: dict, known: dict | None = None) -> dict:
     """The fields that people see, as JSON."""
-    return {name: plain(value, known) for name, value in fields.items() if name[0] != "_"}
+    return {name: value if type(value) in SCALARS else plain(value, known) for name, value in fields.items() if name[0] != "_"}
 
 
 def wiring(world) -> dict:

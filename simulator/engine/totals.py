@@ -45,9 +45,14 @@ def summary(run) -> dict:
     }
 
 
+def percentile_ms(ordered_ns, q: float) -> float:
+    """The quantile `q` of sorted latencies, by nearest rank."""
+    return ordered_ns[-(-len(ordered_ns) * round(q * 100) // 100) - 1] / MS
+
+
 def latency_ms(latencies_ns) -> dict:
     """Mean and percentiles of latencies in ms; None where there is none."""
     ordered = sorted(latencies_ns)
     count = len(ordered)
-    ranked = {name: ordered[-(-count * round(q * 100) // 100) - 1] / MS if count else None for name, q in PERCENTILES.items()}
+    ranked = {name: percentile_ms(ordered, q) if count else None for name, q in PERCENTILES.items()}
     return {"mean": sum(ordered) / count / MS if count else None, **ranked, "max": ordered[-1] / MS if count else None, "count": count}

@@ -6,7 +6,9 @@
 In version 2 rows of `changes` and `disk` may tell an edit instead of a value (engine/field_diff.py).
 """
 
+import sys
 import zlib
+from array import array
 from collections.abc import Iterator
 from typing import Any
 
@@ -154,7 +156,13 @@ def _written_out(found: dict[str, Any]) -> dict[str, Iterator[Row]]:
 def _packed(table):
     if not isinstance(table, dict):
         return table
-    return {name: _column(np.asarray(column)) for name, column in table.items()}
+    return {name: _array(column) if type(column) is array and sys.byteorder == "little" else _column(np.asarray(column))
+            for name, column in table.items()}
+
+
+def _array(column: "array[Any]") -> dict:
+    kind = "f" if column.typecode in "fd" else "u" if column.typecode.isupper() else "i"
+    return {"t": f"{kind}{column.itemsize}", "b": column.tobytes()}
 
 
 def _column(column: np.ndarray) -> dict:

@@ -183,8 +183,13 @@ def owners(world, key: str) -> list:
 
 def divergent(world) -> int:
     """Keys of which replicas that are to keep them, and are up or paused, hold different things."""
-    keys = dict.fromkeys(key for node in world.of("replica") for key in node.store)
-    return sum(differ([node for node in owners(world, key) if node.state in RUNNING], key) for key in keys)
+    keys, count = {}, 0
+    for node in world.playing["replica"]:
+        keys |= node.store
+    for key in keys:
+        states = [node.store.get(key) for node in owners(world, key) if node.state in RUNNING]
+        count += len(states) > 1 and states.count(states[0]) < len(states)
+    return count
 
 
 def differ(replicas: list, key: str) -> bool:
