@@ -47,30 +47,30 @@ class Disk:
         self.holds = {}
 
 
-def persist(cluster, /, node, fields: tuple[str, ...], force: bool, then: tuple) -> None:
-    """Write `fields` of `node` to its disk; see Node.persist. then: (name of the handler or "", about)."""
+def persist(self, node, fields: tuple[str, ...], force: bool, then: tuple) -> None:
+    """Cluster.persist: write `fields` of `node` to its disk; see Node.persist. then: (name of the handler or "", about)."""
     disk, state, values = node.disk, node.__dict__, {}
     for field in fields:
         values[field] = state[field]
     if not force:
-        return _lazily(cluster, node, fields, values)
-    cluster.counts.forced += 1
+        return _lazily(self, node, fields, values)
+    self.counts.forced += 1
     if disk.buffer:
         values, disk.buffer = disk.buffer | values, {}
-    done_ns = (disk.free_ns if disk.free_ns > cluster.now_ns else cluster.now_ns) + disk.fsync_ns
-    cluster.telling.write(cluster, node, fields, True, done_ns)
-    if done_ns > cluster.now_ns or disk.pending:  # never before an older write that ends at this very moment
+    done_ns = (disk.free_ns if disk.free_ns > self.now_ns else self.now_ns) + disk.fsync_ns
+    self.telling.write(self, node, fields, True, done_ns)
+    if done_ns > self.now_ns or disk.pending:  # never before an older write that ends at this very moment
         disk.free_ns = node.held_ns = done_ns
         write = (done_ns, values, then)
         disk.pending.append(write)
-        return cluster.later(done_ns, partial(_written, cluster, node, write))
-    disk.store(cluster.now_ns, values)
+        return self.later(done_ns, partial(_written, self, node, write))
+    disk.store(self.now_ns, values)
     if then[0]:
         soon(node, *then)
     seen = node.seen
     for field in fields:
         if seen.get(field) is values[field]:  # it changed in an earlier event
-            return cluster.later(done_ns, partial(cluster.telling.ask, cluster, node, fields))
+            return self.later(done_ns, partial(self.telling.ask, self, node, fields))
 
 
 def _lazily(cluster, node, fields: tuple[str, ...], values: dict) -> None:

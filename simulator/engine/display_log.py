@@ -18,6 +18,7 @@ class DisplayLog:
     """A map from keys to values, with its changes in the current window."""
 
     def __init__(self) -> None:
+        self.wanted = True  # False once it is certain that no further segment is built
         self._latest: dict[str, dict[str, object]] = {}
         self._rows: list[dict[str, object]] = []
 

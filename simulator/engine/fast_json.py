@@ -29,7 +29,8 @@ def fast_lines(rows: list[Change] | list[dict[str, object]]) -> bytes:
     try:
         text = orjson.dumps(rows, _exact_tuple, OPTIONS)
     except TypeError:
-        prepared = [row if type(row) is not tuple or type(row[4]) is not dict else _with_string_keys(row, row[4]) for row in rows]
+        prepared = [row if type(row) is not tuple or type(row[4]) is not dict or not row[4] else _with_string_keys(row, row[4])
+                    for row in rows]
         try:
             text = _encoded(prepared)
         except TypeError:  # an inner dict has a key that is not a string, or an integer has more than 64 bits
@@ -46,13 +47,14 @@ def _encoded(rows: object) -> bytes:
 
 def _with_string_keys(row: Change, value: dict[object, object]) -> object:
     """A row whose value is a whole dict, in a form that orjson writes as `lines` does."""
-    if not value or type(first := next(iter(value))) is str:
+    first = next(iter(value))
+    if type(first) is str:
         return row
     if isinstance(first, tuple):
         return plain(row)
     at_ns, node, field, kind, _value, event = row
     if type(first) is int and len(value) == 1:
-        return at_ns, node, field, kind, {str(first): value[first]}, event
+        return at_ns, node, field, kind, {str(first): plain(only) if type(only := value[first]) is frozenset else only}, event
     return at_ns, node, field, kind, orjson.Fragment(canonical(value)), event  # json sorts integer keys as numbers
 
 

@@ -5,7 +5,7 @@ keys, [(key, value)] added or changed). A dict of logs also has [(key, splices)]
 Readers of a trace restore whole values with `whole_changes` and `whole_disk`; the browser does the same in trace/edits.js.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from itertools import compress, filterfalse, repeat
 from operator import is_not
 from typing import Any
@@ -19,9 +19,6 @@ FEW = 4
 MANY = 10
 """A dict with more entries than this is searched for changes by iterators, which are slower to set up and faster for each entry."""
 
-EDITABLE = frozenset({tuple, dict, Log, list})
-"""`edit` returns the whole value for every other type."""
-
 _NOTHING = object()
 Edit = tuple[int, Any]
 """(kind, payload)."""
@@ -31,21 +28,13 @@ WHOLE, ITEMS, ENTRIES, LOGS = range(4)
 
 def edit(before: Any, after: Any) -> Edit:
     """The diff from `before` to `after`, or the whole value if the diff would be no shorter."""
-    kind = type(after)
-    if kind is not type(before):
+    editor = EDITORS.get(type(after))
+    return editor(before, after) if editor else (WHOLE, after)
+
+
+def _entries(before: object, after: dict[object, object]) -> Edit:
+    if not after or type(before) is not dict or not before:
         return WHOLE, after
-    if kind is dict and before and after:
-        return _entries(before, after)
-    if kind is tuple and len(after) > FEW and before:
-        return _items(before, after)
-    if kind is Log:
-        return _log(before, after)
-    if kind is list:
-        plain(after)  # raises: a node's state cannot hold a list
-    return WHOLE, after
-
-
-def _entries(before: dict[object, object], after: dict[object, object]) -> Edit:
     pairs: Iterable[tuple[object, object]] = after.items()
     if len(after) > MANY:
         pairs = compress(pairs, map(is_not, after.values(), map(before.get, after, repeat(_NOTHING))))
@@ -75,8 +64,10 @@ def _logs(before: dict[object, object], came: list[tuple[object, object]], gone:
     return LOGS, (gone, tuple(whole), tuple(grown))
 
 
-def _log(before: Log, after: Log) -> Edit:
+def _log(before: object, after: Log) -> Edit:
     """The diff of two logs, without comparing the entries that they share."""
+    if type(before) is not Log:
+        return WHOLE, after
     shared_until, until = before.start + before.size, after.start + after.size
     if not before.size or not after.size or after.start >= shared_until:
         return WHOLE, after
@@ -85,6 +76,20 @@ def _log(before: Log, after: Log) -> Edit:
     gone, same = after.start - before.start, shared_until if shared_until < until else until
     splice = (same - after.start, shared_until - same, tuple(after.items[same:until]))
     return ITEMS, ((0, gone, ()), splice) if gone else (splice,)
+
+
+def _tuple(before: object, after: tuple[object, ...]) -> Edit:
+    return _items(before, after) if len(after) > FEW and type(before) is tuple and before else (WHOLE, after)
+
+
+def _list(before: object, after: list[object]) -> Edit:
+    if type(before) is list:
+        plain(after)  # raises: a node's state cannot hold a list
+    return WHOLE, after
+
+
+EDITORS: dict[type, Callable[..., Edit]] = {dict: _entries, tuple: _tuple, Log: _log, list: _list}
+"""`edit` by the type of the new value. A value of any other type is stored whole."""
 
 
 def _items(before: tuple[object, ...], after: tuple[object, ...]) -> Edit:

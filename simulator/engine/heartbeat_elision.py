@@ -46,7 +46,8 @@ def is_plain(link: Link) -> bool:
 def round_trip(node: Node, peer: str) -> tuple[Link, Link]:
     """The links from `node` to `peer` and back."""
     cluster = node.cluster
-    return cluster.link(node, peer), cluster.link(cluster.nodes[peer], node.id)
+    out = node.links.get(peer) or cluster.link(node, peer)
+    return out, out.node.links.get(node.id) or cluster.link(out.node, node.id)
 
 
 def put_in_flight(link: Link, message: object, arrives_ns: int) -> None:

@@ -135,11 +135,12 @@ class Protocol:
         return {"nodes": [picture(node, self.recording.known) for node in cluster.ordered], **wiring(cluster), "totals": totals(cluster),
                 "open": [operation.row() for operation in cluster.telling.open.values()]}
 
-    def pass_over(self) -> bool:
+    def pass_over(self, to_the_end: bool) -> bool:
         """Keep no tables until the next keyframe, however far off that is. False for a custom system: a sample tests its gauges."""
         if self.facts.check_nodes or not self.keep:
             return False
         self.recording.pass_over()
+        self.cluster.telling.display.wanted = not to_the_end
         return True
 
     def tables(self, wanted: bool = True) -> dict:

@@ -131,7 +131,7 @@ def record(simulation: Simulation, actions: Iterable[Action], cut: Plan, first: 
 def _windows(simulation: Simulation, cut: Plan, first: int) -> list[tuple[int, tuple[int, int]]]:
     """The numbered windows. Those before `first` are merged into one if the Simulation can `pass_over` any length of time."""
     pass_over = getattr(simulation, "pass_over", None)
-    if not first or pass_over is None or not pass_over():
+    if not first or pass_over is None or not pass_over(to_the_end=first >= cut.count):
         return list(enumerate(cut.windows()))
     wanted = list(enumerate(cut.windows()))[first:] if first < cut.count else []
     return [(first - 1, (0, min(first * cut.window_ns, cut.duration_ns))), *wanted]

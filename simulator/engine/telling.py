@@ -12,7 +12,7 @@ from operator import is_not
 
 from simulator.engine.checked_calls import NOT_A_BREACH, NodeError
 from simulator.engine.display_log import DisplayLog
-from simulator.engine.field_diff import EDITABLE, WHOLE, edit
+from simulator.engine.field_diff import EDITORS, WHOLE, edit
 from simulator.engine.failure import note_property
 from simulator.engine.plain import SCALARS, plain
 from simulator.engine.properties import Property
@@ -88,10 +88,10 @@ class Telling:
                     seen[name] = value
                     if not recorded:
                         continue
-                    if type(value) not in EDITABLE:
+                    if type(value) not in EDITORS:
                         changes.append((world.now_ns, node.id, name, WHOLE, value, world.event))
                         continue
-                    kind, what = edit(old, value)
+                    kind, what = EDITORS[type(value)](old, value)
                     changes.append((world.now_ns, node.id, name, kind, what, world.event))
                     if kind != WHOLE:
                         self.values.append(value)
@@ -161,11 +161,12 @@ class Telling:
             self._look(world, node, [one for one in waited.values() if one.key not in self.reached])
 
     def _look(self, world, node, properties) -> None:
+        world.node = node
         for one in properties:
             if one.started and world.unborn:
                 self._postponed[one.key] = one
                 continue
-            world.node, check = node, one.check
+            check = one.check
             try:
                 found = check(world)
             except Exception as error:

@@ -1,6 +1,7 @@
 """Node timers. They run on the node's own clock, and each has a row in the trace.
 
 `node.timers` holds them by (name, about). Callbacks scheduled with `soon` are kept there too, so that a crash cancels them.
+`set_timer` and `cancel_timer` are methods of Node.
 """
 
 from __future__ import annotations
@@ -35,37 +36,37 @@ def clock_of(node: Node) -> int:
     return now + node.skew_ns + round((now - node.skew_since_ns) * node.drift_ppm / 1e6)
 
 
-def set_timer(node: Node, name: str, after_ns: int, about: Hashable = None) -> None:
+def set_timer(self: Node, name: str, after_ns: int, about: Hashable = None) -> None:
     """Have on_<name>_timeout called after `after_ns` of this node's own clock. A timer of the same name and `about` is replaced."""
-    cluster, timers, key = node.cluster, node.timers, (name, about)
+    cluster, timers, key = self.cluster, self.timers, (name, about)
     now_ns = cluster.now_ns
     if key in timers:
         event = timers.pop(key).event
         cluster.rows[(event - cluster.base) * SIZE + FATE] = CANCELLED
         if cluster.ends is not None:
             cluster.ends[event] = now_ns
-    if node.drift_ppm or type(after_ns) is not int or not 0 <= after_ns <= MAX_NS:
-        _arm(node, key, clock_of(node) + after_ns)
+    if self.drift_ppm or type(after_ns) is not int or not 0 <= after_ns <= MAX_NS:
+        _arm(self, key, clock_of(self) + after_ns)
         return
     # The rest is `_put`, written out: a call would add a fifth to the time.
     try:
-        kind, handler = node.kinds.timers[name]
+        kind, handler = self.kinds.timers[name]
     except KeyError:
-        kind, handler = _kind(node, name)
-    event, at_ns, index = cluster.next_event, now_ns + after_ns, node.index
+        kind, handler = _kind(self, name)
+    event, at_ns, index = cluster.next_event, now_ns + after_ns, self.index
     cluster.next_event = event + 1
     cluster.others += 1
     cluster.rows += pack(now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER)
     cluster.bodies.append(about)
-    timers[key] = _new(Timer, (at_ns + node.skew_ns, event))
-    heappush(cluster.heap, (at_ns, event, node, key, handler))
+    timers[key] = _new(Timer, (at_ns + self.skew_ns, event))
+    heappush(cluster.heap, (at_ns, event, self, key, handler))
 
 
-def cancel_timer(node: Node, name: str, about: Hashable = None) -> None:
+def cancel_timer(self: Node, name: str, about: Hashable = None) -> None:
     """Forget the timer, if it is set."""
-    timer = node.timers.pop((name, about), None)
+    timer = self.timers.pop((name, about), None)
     if timer is not None:
-        cluster, event = node.cluster, timer.event
+        cluster, event = self.cluster, timer.event
         cluster.rows[(event - cluster.base) * SIZE + FATE] = CANCELLED
         if cluster.ends is not None:
             cluster.ends[event] = cluster.now_ns

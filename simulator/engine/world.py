@@ -1,7 +1,7 @@
 """`World[Config]`: the typed, read-only view of a running system that properties, gauges and metrics receive."""
 
 from collections.abc import Hashable, Mapping, Sequence
-from typing import Any, Protocol, TypeVar, cast, overload
+from typing import Any, Protocol, TypeVar, overload
 
 from simulator.engine.actor import Node
 from simulator.engine.telling import Operation
@@ -68,4 +68,4 @@ class World(Protocol[Config_co]):
 
 def node_as(world: World[object], role: type[Role], id: str | None = None) -> Role:
     """The node `id`, or the node whose event is being handled, typed as `role`. The caller knows that it has that role."""
-    return cast("Role", world.node if id is None else world.nodes[id])
+    return world.node if id is None else world.nodes[id]  # type: ignore[return-value]  # `cast` would double the time

@@ -32,7 +32,7 @@ MAX_PARTITIONS = 20_000
 
 def batch_size(config: Config) -> int:
     """The number of completed map tasks announced to a reducer at a time."""
-    return max(1, ceil(config.splits * config.reducers / MAX_PARTITIONS))
+    return ceil(config.splits * config.reducers / MAX_PARTITIONS) or 1
 
 
 def is_large(config: Config) -> bool:

@@ -173,7 +173,7 @@ def _put_until_fetched(worker: Worker, kind: str, attempt: str, split: int, valu
 
 def _is_sampled(worker: Worker) -> bool:
     """Whether the worker's tasks belong to the job that the picture shows."""
-    return worker.cluster.ghost.get("sampled_job") == worker.job
+    return worker.cluster.telling.display.wanted and worker.cluster.ghost.get("sampled_job") == worker.job
 
 
 def _put(cluster: Cluster[Config], key: str, value: Source | None) -> None:

@@ -50,16 +50,9 @@ def last_heartbeat_ns(master: Master, host: Host) -> int:
     worker = cast("Worker", master.cluster.nodes[host.id])
     if worker.suspension is None:
         return host.heartbeat_ns
-    arrived_ns = _next_arrival_ns(worker, worker.suspension, master.id) - heartbeats.period_ns(worker)
-    first_ns = worker.suspension.since_ns + heartbeats.delay_ns(worker, master.id)
-    return max(host.heartbeat_ns, arrived_ns) if arrived_ns >= first_ns else host.heartbeat_ns
-
-
-def _next_arrival_ns(worker: Worker, suspension: Suspension, dst: str) -> int:
-    """The arrival time of the first skipped message that has not arrived yet."""
-    first_ns, period_ns = suspension.since_ns + heartbeats.delay_ns(worker, dst), heartbeats.period_ns(worker)
-    arrived = max(0, (worker.cluster.now_ns - first_ns) // period_ns + 1)
-    return first_ns + arrived * period_ns
+    now_ns, first_ns = master.cluster.now_ns, worker.suspension.since_ns + heartbeats.delay_ns(worker, master.id)
+    arrived_ns = now_ns - (now_ns - first_ns) % worker.period_ns
+    return arrived_ns if arrived_ns >= first_ns and arrived_ns > host.heartbeat_ns else host.heartbeat_ns
 
 
 def resume(worker: Worker) -> None:
@@ -73,8 +66,11 @@ def resume(worker: Worker) -> None:
             host.heartbeat_ns = last_heartbeat_ns(master, host)
     worker.suspension = None
     for item in suspension.messages:
-        latest_ns = cluster.now_ns + heartbeats.delay_ns(worker, item.dst)
-        for arrives_ns in range(_next_arrival_ns(worker, suspension, item.dst), latest_ns + 1, heartbeats.period_ns(worker)):
+        delay_ns = heartbeats.delay_ns(worker, item.dst)
+        next_ns = suspension.since_ns + delay_ns  # the first skipped message that has not arrived yet
+        if next_ns <= cluster.now_ns:
+            next_ns = cluster.now_ns + worker.period_ns - (cluster.now_ns - next_ns) % worker.period_ns
+        for arrives_ns in range(next_ns, cluster.now_ns + delay_ns + 1, worker.period_ns):
             put_in_flight(cluster.link(worker, item.dst), item.message, arrives_ns)
     heartbeats.schedule(worker)
 

@@ -38,18 +38,18 @@ def period_ns(worker: Worker) -> int:
 
 def draw_phase_ns(worker: Worker) -> int:
     """The offset of this worker's heartbeat within each interval, by its own clock."""
-    return Stream(worker.cluster.seed, f"heartbeat/{worker.id}").below(period_ns(worker))
+    return Stream(worker.cluster.seed, f"heartbeat/{worker.id}").below(worker.period_ns)
 
 
 def since_due_ns(worker: Worker, clock_ns: int) -> int:
     """The time since the last heartbeat was due, at this reading of the worker's clock; 0 if one is due now."""
-    return (clock_ns - worker.phase_ns) % period_ns(worker)
+    return (clock_ns - worker.phase_ns) % worker.period_ns
 
 
 def schedule(worker: Worker) -> None:
     """Set the timer for the next heartbeat."""
     slack_ns = ROUNDING_NS if worker.drift_ppm else 0
-    worker.set_timer("heartbeat", period_ns(worker) - since_due_ns(worker, worker.clock() + slack_ns) + slack_ns)
+    worker.set_timer("heartbeat", worker.period_ns - since_due_ns(worker, worker.clock() + slack_ns) + slack_ns)
 
 
 def periodic(worker: Worker) -> tuple[list[Periodic], bool]:
@@ -63,7 +63,7 @@ def periodic(worker: Worker) -> tuple[list[Periodic], bool]:
         request = attempt.request
         if request is None or attempt.phase == READ:
             continue
-        if isinstance(request.message, GetMapOutputs) or worker.cluster.now_ns - request.at_ns >= period_ns(worker):
+        if isinstance(request.message, GetMapOutputs) or worker.cluster.now_ns - request.at_ns >= worker.period_ns:
             messages.append(Periodic(request.dst, request.message))
         else:
             steady = False
@@ -77,11 +77,13 @@ def has_fixed_delay(worker: Worker, dst: str) -> bool:
 
 def delay_ns(worker: Worker, dst: str) -> int:
     """The delay of periodic messages on a plain link. It is drawn once from a separate stream, so other messages' delays do not shift."""
-    delays: dict[tuple[str, str], int] = worker.cluster.ghost.setdefault("periodic_delays", {})
-    if (worker.id, dst) not in delays:
+    try:
+        known: int = worker.cluster.ghost["periodic_delays"][worker.id, dst]
+    except KeyError:
         stream = Stream(worker.cluster.seed, f"heartbeat/{worker.id}->{dst}")
-        delays[worker.id, dst] = worker.cluster.link(worker, dst).delay(stream.uniform)
-    return delays[worker.id, dst]
+        known = worker.cluster.link(worker, dst).delay(stream.uniform)
+        worker.cluster.ghost.setdefault("periodic_delays", {})[worker.id, dst] = known
+    return known
 
 
 def send(worker: Worker, item: Periodic) -> None:
@@ -120,4 +122,4 @@ def _differs(master: Master, src: str, m: Heartbeat) -> bool:
         attempt = host.attempts.get(progress.attempt)
         if attempt is None or attempt.missed or attempt.ends_ns != progress.ends_ns or progress.moved_ns or attempt.id in m.committed:
             return True
-    return any(master.job.maps[output.map].output != output for output in m.outputs)
+    return bool(m.outputs) and tuple([master.job.maps[output.map].output for output in m.outputs]) != m.outputs

@@ -49,7 +49,7 @@ from simulator.systems.map_reduce.task_attempt import (
     TaskAttempt,
 )
 
-UNTRACED = ("attempts", "born_ns", "check_ns", "fsync_ns", "number", "pace", "phase_ns", "suspension", "transfers")
+UNTRACED = ("attempts", "born_ns", "check_ns", "fsync_ns", "number", "pace", "period_ns", "phase_ns", "suspension", "transfers")
 """Working state, held in slots and not traced."""
 
 
@@ -90,6 +90,7 @@ class Worker(Node[Config]):
         self._merged: tuple[str, tuple[PartitionKey, ...]] | None = None
         self.attempts, self.transfers = {}, {}
         self.suspension, self.born_ns, self.fsync_ns = None, self.cluster.now_ns, self.disk.fsync_ns
+        self.period_ns: int = heartbeats.period_ns(self)
         self.phase_ns, self.check_ns = heartbeats.draw_phase_ns(self), 0
 
     def on_start(self) -> None:

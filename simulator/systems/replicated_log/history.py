@@ -73,8 +73,7 @@ class History:
 
 def history_of(world: World[Config]) -> History:
     """The history of this run."""
-    found: History = world.ghost.setdefault("past", None) or History()
-    world.ghost["past"] = found
+    found: History = world.ghost.get("past") or world.ghost.setdefault("past", History())
     return found
 
 
@@ -91,9 +90,9 @@ def since(replica: Replica, offset: int) -> Iterable[Batch]:
 def has(replica: Replica, batch: Batch) -> bool:
     """Whether the replica has this batch at its offset."""
     nth = index_of(replica.log, batch.base)
-    if nth >= len(replica.log):
+    if nth >= replica.log.size:
         return batch.base < replica.start
-    there = replica.log[nth]
+    there = replica.log.items[replica.log.start + nth]
     same = there is batch or (there.base, there.writer, there.first) == (batch.base, batch.writer, batch.first)
     return same or batch.base < replica.start
 

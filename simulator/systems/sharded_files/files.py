@@ -1,11 +1,14 @@
 """What all designs share about racks and files: which node is in which rack, and how large files are."""
 
+from functools import lru_cache
+
 from simulator.engine.chance import Stream, exp, key, log, uniform
 
 SEEN_AT_MOST = 2000
 """Replicas of a whole cluster up to which every node shows the numbers of those that it has."""
 
 
+@lru_cache(maxsize=16_384)
 def number(id: str) -> int:
     """ "data_node-17" -> 17."""
     return int(id.rpartition("-")[2])

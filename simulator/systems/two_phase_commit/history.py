@@ -32,7 +32,8 @@ def outcomes(ghost: dict, txn: str) -> dict:
 def _updated(node, ghost: dict):
     if node.role == "participant":
         for txn in node.in_doubt:
-            ghost["among"].setdefault(txn, node.branches[txn].among)
+            if txn not in ghost["among"]:
+                ghost["among"][txn] = node.branches[txn].among
         return _ended(node, ghost) if node.decided else None
     if getattr(node, "heard", None) is not None:
         txn, participant, vote = node.heard
@@ -48,7 +49,11 @@ def _ended(node, ghost: dict):
     txn = next(reversed(node.decided))
     end = node.decided[txn]
     branch = (node.id, end.branch)
-    ghost["ends"].setdefault(txn, {}).setdefault(branch, end)
+    ends = ghost["ends"]
+    if txn not in ends:
+        ends[txn] = {branch: end}
+    elif branch not in ends[txn]:
+        ends[txn][branch] = end
     named = branch in ghost["among"].get(txn, ())
     if named:
         ghost["held"].get(node.id, {}).pop(txn, None)

@@ -122,10 +122,10 @@ class Master(Logging):
         t = self.open.get(m.txn)
         if t is None or t.state != "working" or src in dict(t.branches):
             return
-        t = self.update(m.txn, branches=(*t.branches, (src, m.branch)))
-        if len(t.branches) == len(t.parts):
+        done = len(t.branches) + 1 == len(t.parts)
+        self.update(m.txn, branches=(*t.branches, (src, m.branch)), parts=() if done else t.parts)
+        if done:
             self.stop_work(m.txn)
-            self.update(m.txn, parts=())
             self.prepare(m.txn)
         elif self.options.locking == "ordered":
             self.set_to_work(m.txn)
@@ -184,4 +184,5 @@ class Master(Logging):
     def point(self, name):
         """A point at which this coordinator may crash, by an Action or by chance."""
         crashes = self.options.crashes
-        self.reach(name, getattr(crashes, name), ns_from_ms(crashes.restart_after_ms))
+        chance = getattr(crashes, name)
+        self.reach(name, chance, ns_from_ms(crashes.restart_after_ms) if chance else None)

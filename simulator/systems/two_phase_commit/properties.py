@@ -143,7 +143,7 @@ def locks_are_exclusive(world):
     if node.role != "participant":
         return None
     for key, lock in node.locks.items():
-        if lock.write and len(lock.holders) > 1:
+        if len(lock.holders) > 1 and lock.write:
             return Breach(N_("{key} on {node} is write-locked by {holders}"), key=key, node=node.id, holders=", ".join(lock.holders))
     for txn in node.in_doubt:
         for key in node.branches[txn].writes:

@@ -156,9 +156,11 @@ class Worker(Logging):
         counted.doubt.end(self.id, txn)
         if waits:
             counted.lock_wait.end(self.id, txn)
+            self.waiting = without(self.waiting, txn)
         waited_ns = branch.waited_ns + (now - waits.since_ns if waits else 0)
-        self.branches, self.in_doubt = without(self.branches, txn), without(self.in_doubt, txn)
-        self.waiting, self.locks = without(self.waiting, txn), released(self.locks, txn)
+        self.branches, self.locks = without(self.branches, txn), released(self.locks, txn)
+        if since_ns is not None:
+            self.in_doubt = without(self.in_doubt, txn)
         doubt_ns = None if since_ns is None else now - since_ns
         self.decided = latest(self.decided, txn, Decision(decision, by, branch.number, doubt_ns, waited_ns))
         self.serve_queue()

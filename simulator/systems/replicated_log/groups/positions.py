@@ -68,4 +68,6 @@ def stored_offsets(members: Sequence[ConsumerState], coordinators: Sequence[Brok
 
 def lag(log: Span, at: Position) -> int:
     """The lag of one group in one partition."""
-    return max(0, log.end - at.offset - max(0, log.start - max(at.offset, at.fetched)))
+    reached = at.fetched if at.fetched > at.offset else at.offset
+    behind = log.end - at.offset - (log.start - reached if log.start > reached else 0)
+    return behind if behind > 0 else 0

@@ -5,6 +5,7 @@ G. DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, SOSP 2007
 2012, are the messages Store, Stored, Fetch, Fetched.
 """
 
+from collections.abc import Sequence
 from functools import lru_cache
 from typing import Literal, NamedTuple
 
@@ -133,11 +134,11 @@ class Coordinator(Client):
         if self.options.replication.sloppy:
             self.set_timer("patience", ns_from_ms(self.options.replication.patience_ms))
 
-    def _targets(self) -> list[str]:
+    def _targets(self) -> Sequence[str]:
         design, replicas = self.options.replication, self.roster["replica"]
-        owners = list(preference(self.current.key, replicas)[:design.n])
         if design.fan_out == "all":
-            return owners
+            return preference(self.current.key, replicas)[:design.n]
+        owners = list(preference(self.current.key, replicas)[:design.n])
         if self.options.sessions == "roaming":
             return [owners.pop(self.below(len(owners))) for _ in range(self.wanted)]
         here = replicas.index(self.home)
@@ -342,7 +343,7 @@ class DynamoReplica(Replica):
         """Go down where the trees differ; at the leaves, send what is there."""
         own = self._tree(src)
         nodes = differing(own, m.nodes)
-        leaves = tuple(node for node in nodes if node >= LEAVES)
+        leaves = tuple([node for node in nodes if node >= LEAVES])
         inner = [node for node in nodes if node < LEAVES]
         if inner:
             self.send(src, Hashes(below(own, inner)))
