@@ -42,7 +42,7 @@ class Cluster(Ledger):
             self.ends, self.came = {}, {}
         self.facts, self.options, self.seed, self.network, self.setup = facts, options, seed, network, setup
         self.telling = Telling(trace, tuple(one for one in facts.properties if one.applies(options)), facts.cache, facts.timed)
-        self.events = 0
+        self.events = self.unborn = 0
         self.heap: list[tuple] = []
         self.nodes: dict[str, Node] = {}
         self.ordered: list[Node] = []
@@ -53,7 +53,6 @@ class Cluster(Ledger):
         self.worked: dict[int, tuple[Node, int]] = {}  # what a slow node is at, or will be -> (the node, when it is done)
         self.armed: dict[tuple[str, str], bool] = {}
         self.node = self.operation = None
-        self.unborn = 0
         self.let_go = None  # while nobody wants the tables, the Recording's function that settles and forgets them
         self.ghost, self.slips = {}, []
         self.message_kinds = {kind: number for number, kind in enumerate(facts.messages)}
@@ -306,10 +305,8 @@ class Cluster(Ledger):
     def reach(self, node: Node, point: str, chance: float, restart_after_ns: int | None) -> None:
         """See Node.reach."""
         assert point in self.facts.points, f"{point} is not one of the system's points"
-        if not chance and not self.armed:
-            return
         by_chance = chance and dice(self.seed, f"reach/{node.id}/{point}/{self.event}").random() < chance
-        if not by_chance and not self.armed.pop((node.id, point), False):
+        if not by_chance and not (self.armed and self.armed.pop((node.id, point), False)):
             return
         self.crash(node)
         self.telling.health(self, node, point)

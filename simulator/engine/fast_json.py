@@ -20,7 +20,7 @@ OPTIONS = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS
 EXPONENT = re.compile(rb"-(?<=\de-)" if orjson.dumps(1e16) == b"1e+16" else rb"e(?<=\de)")
 """Finds a float whose exponent `json` may write differently: a negative one, or any with older versions of orjson."""
 
-_exact_tuple = cast("Callable[[object], object]", ().__add__)
+_exact_tuple = cast(Callable[[object], object], ().__add__)
 """Turns a NamedTuple into a tuple without running Python code, and refuses everything else."""
 
 
@@ -29,10 +29,9 @@ def fast_lines(rows: list[Change] | list[dict[str, object]]) -> bytes:
     try:
         text = orjson.dumps(rows, _exact_tuple, OPTIONS)
     except TypeError:
-        prepared = [row if type(row) is not tuple or type(row[4]) is not dict or not row[4] else _with_string_keys(row, row[4])
-                    for row in rows]
         try:
-            text = _encoded(prepared)
+            text = _encoded([_with_string_keys(row, row[4]) if type(row) is tuple and type(row[4]) is dict and row[4] else row
+                             for row in rows])
         except TypeError:  # an inner dict has a key that is not a string, or an integer has more than 64 bits
             return lines(rows)
     return lines(rows) if _may_differ(text) else text[1:-1] + b","

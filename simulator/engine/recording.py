@@ -80,7 +80,8 @@ class Recording:
             value = measure(cluster)
             gauges.append(NAN if value is None else float(value))
         self.gauges.read(gauges)
-        self._samples.append((at_ns, sent - before[0], delivered - before[1], lost - before[2], sent - delivered - lost - cluster.counts.dropped,
+        in_flight = sent - delivered - lost - cluster.counts.dropped
+        self._samples.append((at_ns, sent - before[0], delivered - before[1], lost - before[2], in_flight,
                               now[3] - before[3], now[4] - before[4], now[5] - before[5], mean_ms, p99_ms, *gauges))
         end_ns = self._cut.duration_ns
         self.next_ns = min(at_ns + self._cut.sample_ns, end_ns) if at_ns < end_ns else NEVER

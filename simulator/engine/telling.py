@@ -38,8 +38,8 @@ class Operation:
         """The operation as JSON."""
         key, value, result = self.key, self.value, self.result
         return {"id": self.id, "client": self.client, "f": self.f, "key": key if type(key) in SCALARS else plain(key),
-                "value": value if type(value) in SCALARS else plain(value), "invoked_ns": self.invoked_ns, "completed_ns": self.completed_ns,
-                "outcome": self.outcome, "result": result if type(result) in SCALARS else plain(result)}
+                "value": value if type(value) in SCALARS else plain(value), "invoked_ns": self.invoked_ns,
+                "completed_ns": self.completed_ns, "outcome": self.outcome, "result": result if type(result) in SCALARS else plain(result)}
 
 
 class Telling:

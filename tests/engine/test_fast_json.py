@@ -57,13 +57,13 @@ def test_floats_of_every_magnitude_are_encoded_as_by_json():
         assert fast_lines([{"value": value}]) == lines([{"value": value}])
 
 
-@pytest.mark.parametrize("name", ["multi-paxos-gap", "paxos-learner", "commit-three-phase-cut-in-two", "edge-qos-2-forgot",
+@pytest.mark.parametrize("name", ["multi-paxos-gap", "paxos-learner", "commit-one-transaction", "edge-qos-2-forgot",
                                   "log-high-watermark", "mapreduce-mean-combiner", "record-append"])
 def test_a_run_has_the_same_digest_with_either_encoder(name):
     document = builtin()[name]
     digests = []
     for fast in (True, False):
         run = Protocol(replace(document.facts, plain_values=fast), document.options, 1, plan(document.duration_ns), {})
-        run.advance(document.duration_ns // 4)
+        run.advance(document.duration_ns // 2)
         digests.append(run.trace.digest())
     assert document.facts.plain_values and run.trace.rows_total > 10 and digests[0] == digests[1]

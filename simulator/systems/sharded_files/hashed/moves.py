@@ -42,7 +42,7 @@ class Wish(NamedTuple):
 
 
 class Moves:
-    """The part of a Keeper that moves shards. _moves: shard -> Move, where it leads; _wishes: shard -> Wish; _queue: copies to send, as keys."""
+    """The part of a Keeper that moves shards. _moves: shard -> Move, where it leads; _wishes: shard -> Wish; _queue: copies to send."""
 
     def begin_moves(self) -> None:
         """Nothing is on its way."""

@@ -83,8 +83,8 @@ def forgotten_when_others_have_it(world):
     if node.blocks is None or not hasattr(node, "_charge"):
         return None
     before = past.blocks.get(node.id, {})
-    holds, fields = node.disk.holds, past.fields
-    past.blocks[node.id] = kept = {number: None for number in before | dict.fromkeys(node.blocks) if holds.get(fields[number], NOTHING).ready}
+    holds, fields, either = node.disk.holds, past.fields, before | dict.fromkeys(node.blocks)
+    past.blocks[node.id] = kept = {number: None for number in either if holds.get(fields[number], NOTHING).ready}
     for number in filterfalse(kept.__contains__, before):
         if node.id in (node.membership.expelled if node.membership else ()):
             continue
