@@ -114,11 +114,14 @@ class Recording:
         return made
 
     def _changes(self, rows: list[tuple]) -> list[dict]:
-        known, edited = self.known, iter(self._cluster.telling.values)
-        return [{"at_ns": at_ns, "node": id, "field": name, "value": what if type(what) in SCALARS else plain(what, known), "event": event}
-                if kind == WHOLE else
-                Change({"at_ns": at_ns, "node": id, "field": name, **to_json((kind, what), known), "event": event}, next(edited))
-                for at_ns, id, name, kind, what, event in rows]
+        known, edited, made = self.known, iter(self._cluster.telling.values), []
+        for at_ns, id, name, kind, what, event in rows:
+            if type(what) in SCALARS:
+                made.append({"at_ns": at_ns, "node": id, "field": name, "value": what, "event": event})
+            else:
+                row = {"at_ns": at_ns, "node": id, "field": name, **to_json((kind, what), known), "event": event}
+                made.append(Change(row, what if kind == WHOLE else next(edited)))
+        return made
 
     def pass_over(self) -> None:
         """Nobody wants the tables of this window, nor any before the next keyframe: many are let go at a time."""
