@@ -14,6 +14,7 @@ _MODULES = {
     "experiments": ("Experiment", "experiment"),
     "hunts": ("Hunt", "hunt"),
     "checks": ("Check", "check"),
+    "conformance": ("check_system",),
     "readers": ("Log", "ProxyConfig", "read_log", "read_proxy_config"),
     "architectures": ("read_traces", "read_compose"),
 }

@@ -21,6 +21,7 @@ import distviz
 
 def test_ring():
     distviz.hunt(cast, seeds=5).assert_ok()
+    assert distviz.check_system(cast, seeds=5).ok
 
 def test_ring_with_a_bug():
     distviz.hunt(cast, {"faulty": "makes_a_new_token"}, seeds=5).assert_ok()
@@ -105,6 +106,14 @@ def test_a_folder_is_loaded_and_edits_take_effect(tmp_path):
         (tmp_path / "token_ring.py").write_text(source + "\n)")
         with pytest.raises(distviz.DistvizError, match=r"token_ring\.py, line \d+"):
             distviz.simulate("token-ring")
+
+
+def test_check_system_reports_a_folders_refused_scenario(tmp_path):
+    with opened(tmp_path) as folder:
+        folder.save("token_ring.py", example("add-a-system.md"))
+        assert distviz.check_system("token_ring", seeds=5).ok
+        folder.save("stale.json", '{"format": "distviz-scenario/1", "system": "token_ring", "config": {"nodez": 3}}')
+        assert ["nodez" in finding.message for finding in distviz.check_system("token_ring", seeds=5).failures] == [True]
 
 
 def test_a_failure_in_a_users_suite_prints_the_seed_and_the_schedule(tmp_path, found):
