@@ -1,12 +1,16 @@
 """Reads traces, Compose files and Kubernetes manifests into architecture scenarios."""
 
+import os
 from collections.abc import Mapping, Sequence
 from typing import TypeAlias
 
+from simulator.importers.detection import kind_of_file
 from simulator.python_api.arguments import File, file_name
-from simulator.python_api.errors import user_errors
+from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.scenarios import Scenario, load_scenario
+from simulator.runs.kernels import compile_on_demand
 from simulator.runs.management.import_inputs import imported
+from simulator.runs.management.wrong_files import NOUNS, reject_other_kind
 
 Cores: TypeAlias = float | Mapping[str, float] | None
 """The cores of every service whose file states none, or cores by service."""
@@ -17,19 +21,32 @@ def read_traces(path: File | Sequence[File], *, cores: Cores = None, sampling_ra
 
     sampling_rate: the fraction of requests that were traced.
     """
-    return _architecture(path, cores, None if sampling_rate is None else str(sampling_rate), None)
+    return _architecture(path, True, cores, None if sampling_rate is None else str(sampling_rate), None)
 
 
 def read_compose(path: File | Sequence[File], *, cores: Cores = None, rate_per_s: float | None = None) -> Scenario:
     """An architecture scenario from a Compose file or Kubernetes manifests, under a load of `rate_per_s` requests per second."""
-    return _architecture(path, cores, None, rate_per_s)
+    return _architecture(path, False, cores, None, rate_per_s)
 
 
-def _architecture(path: File | Sequence[File], cores: Cores, sampling_rate: str | None, rate_per_s: float | None) -> Scenario:
+def _architecture(path: File | Sequence[File], traces: bool, cores: Cores, sampling_rate: str | None, rate_per_s: float | None) -> Scenario:
     names = [file_name(file) for file in (path if isinstance(path, list | tuple) and path else [path])]
     if isinstance(cores, Mapping):
         cores_text: str | None = ",".join(f"{service}={count}" for service, count in cores.items()) or None
     else:
         cores_text = None if cores is None else str(cores)
-    with user_errors():
+    with user_errors(), compile_on_demand():  # traces are calibrated by simulating
+        if os.path.isfile(names[0]):
+            _check_kind(names[0], traces)
         return load_scenario(imported(names, cores_text, sampling_rate, rate_per_s))
+
+
+def _check_kind(name: str, traces: bool) -> None:
+    """The importer takes every kind, and treats an unrecognised file as traces."""
+    reject_other_kind(name, "architecture")
+    with open(name, "rb") as file:
+        kind = kind_of_file(file, os.path.basename(name))
+    if kind and traces != (kind == "traces"):
+        raise DistvizError(f"{name} looks like {NOUNS[kind]}. Read it with {'read_compose' if traces else 'read_traces'}().", "path")
+    if not kind and not traces:
+        raise DistvizError(f"{name} is neither a Compose file nor a Kubernetes manifest.", "path")

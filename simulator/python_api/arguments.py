@@ -7,7 +7,7 @@ from math import isfinite
 from numbers import Integral, Real
 from typing import TypeAlias
 
-from simulator.engine.clock import ns_from_s
+from simulator.engine.clock import S, ns_from_s
 from simulator.python_api.errors import DistvizError
 from simulator.scenarios.spelling import did_you_mean
 
@@ -44,15 +44,18 @@ def as_pairs(options: Options | None) -> list[str]:
     return [f"{key}={_text(value, key)}" for key, value in options.items()]
 
 
-def action_document(action: ActionLike, number: int) -> Mapping[str, object]:
+def action_document(action: ActionLike, number: int, duration_ns: int) -> Mapping[str, object]:
     """An action as in a scenario file. The scenario's parser validates it further."""
+    field = f"actions.{number}"
     if isinstance(action, Mapping):
         return action
     if isinstance(action, tuple | list) and 2 <= len(action) <= 4:
         at_s = action[0]
         if isinstance(at_s, Real) and not isinstance(at_s, bool) and isfinite(at_s):
+            if not 0 <= float(at_s) < duration_ns / S:
+                raise DistvizError(f"{field} is at {at_s} s, but the run lasts from 0 to {duration_ns / S:g} s.", field)
             return {"at_ns": ns_from_s(float(at_s)), **dict(zip(("kind", "target", "params"), action[1:], strict=False))}
-    raise DistvizError('actions must be a list of (seconds, kind, target), such as [(2.5, "crash", "server-0")].', f"actions.{number}")
+    raise DistvizError('actions must be a list of (seconds, kind, target), such as [(2.5, "crash", "server-0")].', field)
 
 
 def as_int(value: int) -> int:

@@ -2,7 +2,9 @@
 
 import json
 import os
+import sys
 from collections.abc import Iterable, Mapping, Sequence
+from math import isnan
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias, cast
 
@@ -147,7 +149,16 @@ def _texts(history: HistorySource) -> list[files.Text]:
     if isinstance(history, str | os.PathLike):
         path = Path(history).expanduser()
         return files.of_folder(path) if path.is_dir() else files.texts(path.read_bytes(), MAX_ARCHIVE_BYTES)
+    if "pandas" in sys.modules and isinstance(history, sys.modules["pandas"].DataFrame):
+        history = history.to_dict("records")
+    entries: Sequence[Mapping[str, object]] | None
     entries = _operations(history) if isinstance(history, Run) else list(history) if isinstance(history, Iterable) else None
     if entries is None or not all(isinstance(entry, Mapping) for entry in entries):
         raise DistvizError("history must be a Run, a path, or a list of dictionaries with type, process, f and value.", "history")
-    return [files.Text("", "\n".join(as_json(entry, "history") for entry in entries))]
+    return [files.Text("", "\n".join(as_json(_without_nan(entry), "history") for entry in entries))]
+
+
+def _without_nan(entry: Mapping[str, object]) -> Row:
+    """pandas writes NaN for None, and turns the integers of such a column into floats."""
+    return {name: value if not isinstance(value, float) else None if isnan(value) else int(value) if value.is_integer() else value
+            for name, value in entry.items()}

@@ -1,7 +1,7 @@
 """`compare`: several strategies or option sets on the same traffic."""
 
 import os
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
@@ -12,11 +12,14 @@ from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table
+from simulator.scenarios.document import ScenarioDocument
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
 
 MAX_LANES_ON_STAGE = 4
+CURRENT = "current"
+"""The lane with the unchanged scenario."""
 P99 = "latency_ms.p99"
 
 
@@ -117,7 +120,7 @@ def compare(scenario: Source, lanes: Sequence[str] | Mapping[str, Options] | Non
             progress: "Progress | None" = None) -> Comparison:
     """Run two or more variants of a scenario with one seed. To learn whether a difference is significant, use `experiment`.
 
-    lanes: names of load-balancing strategies, or options by label. By default, the lanes that the scenario suggests.
+    lanes: options by label, or names: strategies, planted bugs or "current". By default, the lanes that the scenario suggests.
     The other arguments apply to all lanes, as in `load_scenario`.
     """
     suggested = load_scenario(scenario)
@@ -134,6 +137,11 @@ def compare(scenario: Source, lanes: Sequence[str] | Mapping[str, Options] | Non
     return Comparison(runs)
 
 
+def named_lane(document: ScenarioDocument, name: str) -> dict[str, object]:
+    """The options of a lane that is named after a strategy or, in a system without strategies, a planted bug."""
+    return {} if name == CURRENT else {"strategy.name" if document.system == "load_balancer" else "faulty": name}
+
+
 def _lanes(scenario: Scenario, lanes: Sequence[str] | Mapping[str, Options] | None) -> dict[str, Options]:
     if lanes is None:
         found = {lane["title"]: lane["config"] for lane in scenario.document.lanes("en")}
@@ -141,11 +149,10 @@ def _lanes(scenario: Scenario, lanes: Sequence[str] | Mapping[str, Options] | No
             raise DistvizError("This scenario suggests no lanes, so specify the strategies or options to compare.", "lanes")
     elif isinstance(lanes, Mapping):
         found = {str(label): changes for label, changes in lanes.items()}
-    elif isinstance(lanes, list | tuple) and all(isinstance(name, str) for name in lanes) and "strategy" in scenario.document.config:
-        found = {name: {"strategy.name": name} for name in lanes}
+    elif isinstance(lanes, Collection) and not isinstance(lanes, str | Set) and all(isinstance(name, str) for name in lanes):
+        found = {str(name): named_lane(scenario.document, str(name)) for name in lanes}
     else:
-        raise DistvizError('lanes must be a list of load-balancing strategies, or options by label, such as {"three": {"clients": 3}}.',
-                           "lanes")
+        raise DistvizError('lanes must be a list of strategies or planted bugs, or options by label: {"three": {"clients": 3}}.', "lanes")
     if len(found) < 2:
         raise DistvizError("A comparison needs at least two different lanes.", "lanes")
     return found

@@ -45,5 +45,5 @@ def user_errors() -> Iterator[None]:
 
 
 def _for_python(message: str) -> str:
-    """The command line shares these checks, and its messages name its options."""
-    return _FLAG.sub(lambda found: _ARGUMENTS[found[1]], message)
+    """The command line and the browser share these checks, so their messages name flags and uploads."""
+    return _FLAG.sub(lambda found: _ARGUMENTS[found[1]], message).replace(". Upload ", ". Use ")

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from simulator.python_api.arguments import File, as_int, as_json, file_name
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.tables import Table
+from simulator.runs.kernels import compile_on_demand
 from simulator.runs.management import simulation_inputs
 
 if TYPE_CHECKING:
@@ -62,7 +63,7 @@ class Log:
         """Reasons to distrust a replay, rejected rows included."""
         from simulator.runs.management.simulation_advice import log_warnings
 
-        return list(log_warnings(self.recording))
+        return list(dict.fromkeys(log_warnings(self.recording)))
 
     @property
     def requests(self) -> Table:
@@ -111,5 +112,5 @@ def read_log(path: File, mapping: Mapping[str, object] | None = None, *, proxy_c
             raise DistvizError(f"{name} must be a positive integer.", name)
     given = simulation_inputs.Options(mapping=as_json(mapping, "mapping") if mapping else None, today=servers, workers=workers,
                                       today_strategy=strategy)
-    with user_errors():
+    with user_errors(), compile_on_demand():  # service times are fitted by simulating
         return Log(simulation_inputs.read_log(file_name(path), given, proxy_config.setup if proxy_config else None), proxy_config, servers)

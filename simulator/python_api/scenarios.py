@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -9,7 +10,7 @@ from typing import TYPE_CHECKING, TypeAlias
 
 from simulator.engine.action import Action
 from simulator.engine.system import find_system, system_keys, system_named
-from simulator.python_api.arguments import ActionLike, Options, action_document, as_json, as_pairs, require_choice
+from simulator.python_api.arguments import ActionLike, Options, action_document, as_json, as_pairs, file_name, require_choice
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.notebook_systems import system_key
 from simulator.python_api.readers import Log, ProxyConfig
@@ -22,6 +23,7 @@ from simulator.runs.management.simulation_inputs import Inputs
 from simulator.runs.runs import documents
 from simulator.scenarios.default_scenario import default_scenario
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, in_language, parse
+from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.spelling import did_you_mean
 
 if TYPE_CHECKING:
@@ -125,9 +127,10 @@ def load_scenario(scenario: Source, options: Options | None = None, *, seed: int
 
 def load_systems(path: str | os.PathLike[str]) -> list[str]:
     """Load a folder of custom systems, strategies and scenarios, and return its scenarios' keys. Edits take effect in the next call."""
-    if not Path(path).is_dir():
-        raise DistvizError(f"The folder {path} does not exist.")
-    folder.refresh(Path(path))
+    chosen = Path(file_name(path))
+    if not chosen.is_dir():
+        raise DistvizError(f"{path} is a file. Pass the folder that holds it." if chosen.exists() else f"The folder {path} does not exist.")
+    folder.refresh(chosen)
     if errors := folder.load_errors():
         raise DistvizError("\n".join(error.sentence() for error in errors))
     return list(folder.scenarios())
@@ -182,9 +185,16 @@ def _current(document: ScenarioDocument) -> ScenarioDocument:
 
 
 def _changed(document: ScenarioDocument, seed: int | None, actions: Iterable[ActionLike]) -> ScenarioDocument:
-    added = [action_document(action, number) for number, action in enumerate(actions)]
+    added = [action_document(action, number, document.duration_ns) for number, action in enumerate(actions)]
     if seed is None and not added:
         return document
     raw = document.document()
     changes = {"seed": raw["seed"] if seed is None else seed, "actions": [*raw["actions"], *added]}
-    return parse(raw | json.loads(as_json(changes, "actions")))
+    try:
+        return parse(raw | json.loads(as_json(changes, "actions")))
+    except Mistake as error:
+        found = re.match(r"actions\.(\d+)", error.field)
+        if not found or int(found[1]) < len(raw["actions"]):
+            raise
+        own = f"actions.{int(found[1]) - len(raw['actions'])}"  # counted without the scenario's own
+        raise Mistake(error.field.replace(found[0], own, 1), str(error).replace(found[0], own, 1)) from None

@@ -3,12 +3,14 @@
 import json
 from io import StringIO
 
+import pandas
 import pytest
 from django.core.management import call_command
 
 import distviz
 from tests.python_api.test_runs import command_json
 from tests.runs.test_simulate_proxy import FILES
+from tests.test_tidy import ROOT
 
 pytestmark = pytest.mark.proof
 
@@ -55,7 +57,10 @@ def test_an_architecture_is_imported_as_in_the_command(read, name, arguments, fl
     (lambda: distviz.read_log("requests.csv", servers=2.5), "servers must be a positive integer"),
     (lambda: distviz.read_log("requests.csv", proxy_config="nginx.conf"), r"the result of read_proxy_config\(\)"),
     (lambda: distviz.read_log(b"time,work"), "path must be the path of a file"),
-    (lambda: distviz.read_traces("compose.yaml", sampling_rate=0.5), "^sampling_rate applies only to traces"),
+    (lambda: distviz.read_traces("compose.yaml"), r"looks like a Compose file\. Read it with read_compose"),
+    (lambda: distviz.read_compose("traces.json"), "Read it with read_traces"),
+    (lambda: distviz.read_compose(__file__), "neither a Compose file nor"),
+    (lambda: distviz.read_traces(ROOT / "LICENSE"), r"not JSON\. Use traces"),
     (lambda: distviz.check(STALE_READ, "linearisable"), r"Did you mean linearizable\?"),
     (lambda: distviz.check([{"f": "read"}]), "Line 1"),
     (lambda: distviz.check([1, 2]), "history must be a Run, a path, or a list"),
@@ -76,7 +81,7 @@ def test_a_stale_read_is_found_in_entries_and_in_a_file(files):
     result = distviz.check(STALE_READ)
     assert (result.ok, result.holds("linearizable"), result.holds("sequential")) == (False, False, True)
     assert result.verdict.startswith("Violated: linearizable. ") and "read" in result.counterexample("linearizable")["f"]
-    assert result.summary == distviz.check(files / "history.jsonl").summary
+    assert result.summary == distviz.check(files / "history.jsonl").summary == distviz.check(pandas.DataFrame(STALE_READ)).summary
     assert distviz.check(STALE_READ, "sequential").summary == command_json("judge", "history.jsonl", "--model", "sequential")
     with pytest.raises(AssertionError, match="Counterexample:"):
         result.assert_ok()
@@ -93,4 +98,5 @@ def test_a_run_is_checked():
     run = distviz.simulate("store-sequential")
     result = distviz.check(run, ["linearizable", "sequential"])
     assert result.table["result"] == ["violated", "holds"] and len(result.operations) == len(run.operations)
+    assert distviz.check(run.operations.to_pandas(), ["linearizable", "sequential"]).table == result.table
     distviz.check(distviz.simulate("raft-first-election"), "linearizable").assert_ok()

@@ -120,7 +120,10 @@ def test_progress_reaches_the_total():
     (lambda: distviz.compare("calm", ["random", "random"]), "at least two different lanes"),
     (lambda: distviz.compare("calm", ["random", "round_robbin"]), "^Lane round_robbin: .*Did you mean round_robin"),
     (lambda: distviz.compare("calm", {"a": {}, "b": {"seed": 5}}), "all lanes share one seed"),
-    (lambda: distviz.compare("paxos-duel", ["random", "first"]), "options by label"),
+    (lambda: distviz.compare("paxos-duel", "random"), "options by label"),
+    (lambda: distviz.simulate("raft-first-election", actions=[(1, "crsh", "server-1")]), r"^actions\.0\.kind"),
+    (lambda: distviz.simulate("raft-first-election", actions=[(1000, "crash", "server-1")]), "is at 1000 s, but the run lasts"),
+    (lambda: distviz.load_systems(__file__), "Pass the folder that holds it"),
     (lambda: distviz.list_scenarios("rafts"), "Did you mean raft"),
 ])
 def test_bad_arguments_get_one_sentence(call, message):
@@ -141,8 +144,8 @@ def test_lanes_share_their_traffic_and_equal_single_runs():
 
 def test_a_comparison_defaults_to_the_suggested_lanes_and_names_a_violating_one():
     assert list(distviz.compare("one-slow-server", options=SHORT).runs)[-1] == "Peak EWMA"
-    comparison = distviz.compare("raft-figure-8-broken", {"bug": {}, "fixed": {"faulty": "none"}})
-    assert comparison.verdict.startswith("Invariant violated: bug. fixed has") and comparison.table["breaches"] == [5, 0]
+    comparison = distviz.compare("raft-figure-8-broken", np.array(["current", "none"]))
+    assert comparison.verdict.startswith("Invariant violated: current. none has") and comparison.table["breaches"] == [5, 0]
 
 
 def test_the_list_has_every_builtin_scenario():

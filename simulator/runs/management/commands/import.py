@@ -8,6 +8,7 @@ from typing import cast
 from django.core.management.base import BaseCommand, CommandError
 
 from simulator.runs import Mistake
+from simulator.runs.kernels import compile_on_demand
 
 _OPTIONS = {"cores": "--cores", "sampling_rate": "--sampling-rate", "rate": "--rate"}
 
@@ -39,8 +40,9 @@ class Command(BaseCommand):
         if output and output.exists() and not options["force"]:
             raise CommandError(f"{output} already exists. Add --force to replace it.")
         try:
-            document = imported(cast(list[str], options["files"]), ",".join(cast(list[str], options["cores"])) or None,
-                                cast(str | None, options["sampling_rate"]), cast(float | None, options["rate"]))
+            with compile_on_demand():  # traces are calibrated by simulating
+                document = imported(cast(list[str], options["files"]), ",".join(cast(list[str], options["cores"])) or None,
+                                    cast(str | None, options["sampling_rate"]), cast(float | None, options["rate"]))
             text = json.dumps(document, indent=1, ensure_ascii=output is None)  # a terminal or a pipe may not be UTF-8
             if output:
                 with output.open("w" if options["force"] else "x", encoding="utf-8") as file:
