@@ -1,14 +1,14 @@
 """Spreads the seeds of a hunt over local cores. The result does not depend on how they are divided."""
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from functools import lru_cache
 from time import process_time
 from typing import cast
 
 from simulator.python_api.pool import Pool, Progress
 from simulator.scenarios.document import ScenarioDocument, parse
-from simulator.scenarios.hunts import minimization, search
+from simulator.scenarios.hunts import search
 
 Tally = dict[str, object]
 """See scenarios/hunts/search.py."""
@@ -41,19 +41,6 @@ def search_seeds(document: ScenarioDocument, seeds: range, model: str = "", jobs
             if stop_at_first and tally["violations"]:
                 break
     return cast(Tally, tally)
-
-
-def shrink(document: ScenarioDocument, tally: Tally, attempted: Callable[[int], None] | None = None) -> Shrinking | None:
-    """The minimal fault schedule of the earliest violation, or None if there is no violation. `attempted` gets the attempts so far."""
-    earliest = cast(list[dict[str, object]], tally["earliest"])
-    if not earliest:
-        return None
-    shrinking = minimization.begin(document, cast(int, earliest[0]["seed"]), str(earliest[0]["property"]))
-    while shrinking["state"] not in minimization.OVER:
-        shrinking = minimization.step(document, shrinking)
-        if attempted:
-            attempted(shrinking["tried"])
-    return cast(Shrinking, shrinking)
 
 
 def _search(text: str, seeds: range, model: str, stop_at_first: bool) -> tuple[Tally, float]:

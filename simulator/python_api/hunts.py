@@ -10,7 +10,7 @@ from simulator.judges.consistency.verdict import MODELS
 from simulator.python_api import display
 from simulator.python_api.arguments import ActionLike, Options, as_int, as_pairs, require_choice
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
-from simulator.python_api.hunt_search import Shrinking, Tally, search_seeds, shrink
+from simulator.python_api.hunt_search import Shrinking, Tally, search_seeds
 from simulator.python_api.pool import Progress
 from simulator.python_api.runs import Run, Violation, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
@@ -18,6 +18,7 @@ from simulator.python_api.tables import Table
 from simulator.runs.kernels import compile_at_once
 from simulator.scenarios.hunts import minimization, search
 from simulator.scenarios.hunts.rejection import check_model
+from simulator.scenarios.hunts.unchecked import unchecked_reason, unchecked_seeds
 
 __all__ = ["Hunt", "hunt", "search_seeds"]
 
@@ -30,6 +31,7 @@ class Hunt:
     def __init__(self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None) -> None:
         self.scenario = scenario
         self.seeds, self.violations = cast(int, tally["done"]), cast(int, tally["violations"])
+        self.unchecked = unchecked_seeds(tally)
         self.rate, self.interval = self.violations / self.seeds, search.interval(self.violations, self.seeds)
         self.summary: Row = json.loads(json.dumps(
             tally | {"model": model, "rate": self.rate, "interval": self.interval, "shrunk": shrinking}))
@@ -38,22 +40,35 @@ class Hunt:
 
     @property
     def ok(self) -> bool:
-        """Whether no seed had a violation. That does not prove the system correct."""
-        return not self.violations
+        """Whether no seed had a violation and at least one could be checked. That does not prove the system correct."""
+        return not self.violations and self.unchecked < self.seeds
 
     @property
     def verdict(self) -> str:
-        """The result in one sentence."""
-        seeds = display.counted(self.seeds, "seed")
-        if self.ok:
-            return f"No violation of {self._model} in {seeds}." if self._model else f"No invariant violated in {seeds}."
-        return f"{f'Consistency model {self._model}' if self._model else 'Invariant'} violated in {self.violations:,} of {seeds}."
+        """The result, and how many seeds could not be checked."""
+        seeds, reason = display.counted(self.seeds, "seed"), unchecked_reason(self._model)
+        if self.unchecked == self.seeds:
+            return f"Nothing was checked in {seeds}: {reason}."
+        rest = f" {self.unchecked:,} of {seeds} could not be checked: {reason}." if self.unchecked else ""
+        if self.violations:
+            what = f"Consistency model {self._model}" if self._model else "Invariant"
+            return f"{what} violated in {self.violations:,} of {seeds}.{rest}"
+        checked = display.counted(self.seeds - self.unchecked, "seed")
+        return f"No violation of {self._model} in {checked}.{rest}" if self._model else f"No invariant violated in {checked}.{rest}"
 
     @property
     def violation(self) -> Violation | None:
-        """The violation that is earliest in simulated time."""
+        """The violation that is earliest in simulated time, in the run with all the faults of its seed."""
         earliest = cast(list[Row], self.summary["earliest"])
         return Violation.of(earliest[0], cast(int, earliest[0]["seed"])) if earliest else None
+
+    @property
+    def minimal_violation(self) -> Violation | None:
+        """The violation in `minimal_run`. It is of the same invariant as `violation`, but its time and details may differ."""
+        if self._shrinking is None:
+            return None
+        found = cast(Row, self._shrinking["breach"]) | {"property": self._shrinking["property"]}
+        return Violation.of(found, cast(int, self._shrinking["seed"]))
 
     @property
     def failing_seed(self) -> int | None:
@@ -109,7 +124,7 @@ class Hunt:
     def _findings(self) -> list[str]:
         if self.violation is None:
             return []
-        lines = [f"Failing seed {self.violation.seed}: {self.violation}"]
+        lines = [f"Failing seed {self.violation.seed}, with all its faults: {self.violation}"]
         if self._shrinking is None:
             return [*lines, "There is no minimal fault schedule: the violation does not recur when the faults are replayed."]
         if not self.schedule:
@@ -120,7 +135,9 @@ class Hunt:
 
     def _closing(self) -> list[str]:
         if self.violation:
-            return [f"To reproduce it, repeat the hunt with first_seed={self.violation.seed}, seeds=1."]
+            faults = "only this schedule" if self.schedule else "no faults"
+            minimal = [f"With {faults}: {self.minimal_violation}"] if self.minimal_violation else []
+            return [*minimal, f"To reproduce it, repeat the hunt with first_seed={self.violation.seed}, seeds=1."]
         missed = [str(row["key"]) for row in self.table if row["kind"] == "coverage check" and not row["seeds"]]
         return [f"Coverage checks that no seed reached: {', '.join(missed)}."] if missed else []
 
@@ -151,7 +168,7 @@ def hunt(scenario: Source, options: Options | None = None, *, seeds: int = 1000,
         check_model(model or "", document.facts)
         if server is None:
             tally = search_seeds(document, range(first_seed, first_seed + seeds), model or "", jobs, progress, stop_at_first)
-            shrinking = shrink(document, tally)
+            shrinking = minimization.shrink(document, tally)
         else:
             from simulator.python_api.remote import remote_hunt
 

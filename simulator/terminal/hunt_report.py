@@ -1,6 +1,7 @@
 """The report of `hunt` on a terminal."""
 
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.hunts.unchecked import has_invariants, unchecked_reason
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Figure, Page, Styled, Tone
 from simulator.terminal.run_report import action_text, write_context, write_findings
@@ -16,8 +17,10 @@ def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fiel
     _checks(page, document, found)
     low, high = (percent(end) if isinstance(end, int | float) else "" for end in found.items("interval"))
     page.section("Search")
-    page.figures([Figure("Seeds", number(found.number("done"))), Figure("Failing seeds", number(found.number("violations"))),
-                  Figure("Violation rate", percent(found.number("rate")), f"95 % CI: {low} to {high}"),
+    unchecked = [Figure("Unchecked seeds", number(found.count("unchecked")))] if found.count("unchecked") else []
+    rate = [] if checked_nothing(found) else [Figure("Violation rate", percent(found.number("rate")), f"95 % CI: {low} to {high}")]
+    page.figures([Figure("Seeds", number(found.number("done"))), *unchecked,
+                  Figure("Failing seeds", number(found.number("violations"))), *rate,
                   Figure("Fault rate", quantity(Fields(document.config).get("nemesis.rate_per_s"), "1/s")),
                   Figure("Events", number(found.number("events")))])
     if stop_at_first and found.count("violations"):
@@ -27,20 +30,29 @@ def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fiel
     return findings[0]
 
 
+def checked_nothing(found: Fields) -> bool:
+    """Whether none of the seeds could be checked."""
+    return found.count("unchecked") == found.count("done")
+
+
 def _findings(document: ScenarioDocument, found: Fields) -> list[Finding]:
     seeds, model = counted(found.count("done"), "seed"), found.text("model")
+    unchecked, reason = found.count("unchecked"), unchecked_reason(model)
+    skipped = [Finding(Tone.WARNING, f"{number(unchecked)} of {seeds} could not be checked: {reason}.")] if unchecked else []
     if earliest := found.rows("earliest"):
         key, seed, at = earliest[0].text("property"), earliest[0].text("seed"), moment(earliest[0].number("at_ns"))
         what = f"Consistency model {model}" if model else "Invariant"
         return [Finding(Tone.BAD, f"{what} violated in {number(found.number('violations'))} of {seeds}."),
-                Finding(Tone.BAD, f"Failing seed {seed}, at {at}: {invariant_sentence(document, key)}", violation_detail(earliest[0]))]
+                Finding(Tone.BAD, f"Failing seed {seed}, at {at} with all its faults: {invariant_sentence(document, key)}",
+                        violation_detail(earliest[0])), *skipped]
     checks = [check for check in document.facts.properties if check.applies(document.options)]
-    if not model and not any(check.always for check in checks):
-        return [Finding(Tone.WARNING, f"Nothing was checked in {seeds}: this setup has no invariants.")]
+    if checked_nothing(found) or not (model or has_invariants(document)):
+        return [Finding(Tone.WARNING, f"Nothing was checked in {seeds}: {reason}.")]
+    checked = counted(found.count("done") - unchecked, "seed")
     missed = sum(not (check.always or found.part("reached").count(check.key)) for check in checks)
-    verdict = Finding(Tone.GOOD, f"No violation of {model} in {seeds}." if model else f"No invariant violated in {seeds}.")
+    verdict = Finding(Tone.GOOD, f"No violation of {model} in {checked}." if model else f"No invariant violated in {checked}.")
     untested = Finding(Tone.WARNING, f"{counted(missed, 'coverage check')} never reached, so a bug there would not have been found.")
-    return [verdict, untested] if missed else [verdict]
+    return [verdict, *skipped, untested] if missed else [verdict, *skipped]
 
 
 def _checks(page: Page, document: ScenarioDocument, found: Fields) -> None:
@@ -64,9 +76,9 @@ def _schedule(page: Page, shrunk: Fields) -> None:
     size = f"{len(actions)} of {counted(len(shrunk.items('schedule')), 'action')}, after {counted(shrunk.count('tried'), 'attempt')}."
     page.prose(Styled("The violation needs no fault." if not actions else f"{size} It may not be minimal." if state == "exhausted"
                       else f"{size} Without any one of them, the violation does not occur.", "dim"))
-    violation = shrunk.part("breach")
+    violation, faults = shrunk.part("breach"), "only this schedule" if actions else "no faults"
     page.table((), [*((_time(action), action_text(action)) for action in actions),
-                    (Styled(_time(violation), "red"), Styled(f"Violation: {violation_detail(violation)}", "red"))], "><")
+                    (Styled(_time(violation), "red"), Styled(f"Violation with {faults}: {violation_detail(violation)}", "red"))], "><")
 
 
 def _time(row: Fields) -> str:

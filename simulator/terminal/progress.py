@@ -85,6 +85,8 @@ class _Raw:
 
 
 def _count(done: int, total: int | None, unit: str) -> str:
+    if (total or done) == 1:
+        unit = unit.removesuffix("s")
     if not total:
         return f"{done:,} {unit}" if done else ""
     return f"{done:,} of {total:,} {unit}" if unit else f"{100 * done // total} %"

@@ -43,7 +43,7 @@ def test_custom_protocol_notebook():
     outputs = executed("custom_protocol")
     text = {cell: output["text/plain"] for cell, output in outputs.items()}
     assert "No invariant violated" in text["healthy"]
-    seed = int(re.search(r"Failing seed (\d+): no_lost_update", text["hunt"])[1])
+    seed = int(re.search(r"Failing seed (\d+), with all its faults: no_lost_update", text["hunt"])[1])
     assert re.search(r"Minimal fault schedule \([1-4] of", text["hunt"])
     shown = stage_of(outputs["stage"])
     [run] = shown["page_data"]["runs"]

@@ -122,5 +122,5 @@ def test_a_failure_in_a_users_suite_prints_the_seed_and_the_schedule(tmp_path, f
     output = subprocess.run([sys.executable, "-m", "pytest", "-q"], cwd=tmp_path, env=environment, capture_output=True, text=True,
                             check=False).stdout
     assert "2 failed, 1 passed" in output and "one_at_a_time violated" in output and "python_api/hunts.py" not in output
-    assert f"Failing seed {found.failing_seed}: {found.violation}" in output and "Minimal fault schedule (" in output
+    assert f"Failing seed {found.failing_seed}, with all its faults: {found.violation}" in output and "Minimal fault schedule (" in output
     assert all(re.search(rf"E +{row['at_s']:.9f} s  {row['kind']}", output) for row in found.schedule)

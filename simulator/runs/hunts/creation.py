@@ -23,6 +23,7 @@ from simulator.runs.scheduling.workers import unattended
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.hunts import search as hunting
 from simulator.scenarios.hunts.rejection import check_model
+from simulator.scenarios.hunts.unchecked import unchecked_seeds
 
 SEEDS = 1000
 """How many seeds are searched where nobody says."""
@@ -56,6 +57,8 @@ def proposed_hunt(document: dict, before: Hunt | None = None, faulty: str | None
     Of a Hunt `before`, the same on the seeds that follow.
     """
     overrides = {"faulty": faulty} if faulty else {}
+    if before is not None and not before.document["config"]["nemesis"]["rate_per_s"]:
+        overrides["nemesis"] = {"rate_per_s": 0}
     whole = hunting.hunted(parse(document), overrides)
     config, models = whole.config, {model: wanted(model) for model in ("", *(() if whole.facts.unjudged else TITLES))}
     if before is None:
@@ -88,7 +91,7 @@ def hunt_json(hunt: Hunt, who: Who) -> dict:
         "model": hunt.model, "wanted": wanted(hunt.model), "first_seed": hunt.first_seed, "seeds": hunt.seeds, "done": tally["done"], "events": tally["events"],
         "violations": tally["violations"], "rate": tally["violations"] / tally["done"] if tally["done"] else None,
         "interval": list(hunting.interval(tally["violations"], tally["done"])),
-        "properties": tally["properties"], "reached": tally["reached"],
+        "unchecked": unchecked_seeds(tally), "properties": tally["properties"], "reached": tally["reached"],
         "first": {key: _found(found) for key, found in tally["first"].items()},
         "earliest": [_found(found) for found in tally["earliest"]],
         "worst": _worst(hunt), "worst_run": hunt.worst_run_id and str(hunt.worst_run_id),

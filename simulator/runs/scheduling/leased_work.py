@@ -30,6 +30,7 @@ from simulator.runs.jobs.limits import out_of_memory
 from simulator.runs.models import UNFINISHED, Experiment, ExperimentChunk, Hunt, HuntChunk, Run, State
 from simulator.runs.scheduling import task_queue
 from simulator.runs.told import kept
+from simulator.scenarios.hunts.seed_note import seed_of
 
 ATTEMPTS_AT_MOST = 5
 """The number of unfinished attempts after which a step is assumed to crash its workers."""
@@ -108,6 +109,8 @@ def ending_on_error(row: Run | Search, finish: Callable[[FinalState, Phrase], No
         own = custom_error_message(error)
         if own is None:
             log.exception("%s failed", name)
+        elif (seed := seed_of(error)) is not None:
+            own = Phrase(N_("{error} (seed {seed})"), error=own, seed=seed)
         finish(State.FAILED, own or Phrase(N_("An internal error occurred during the computation. It has been logged.")))
 
 

@@ -6,7 +6,7 @@ from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.judges.consistency.history import of_rows
 from simulator.judges.consistency.judging import judge
-from simulator.judges.consistency.verdict import MODELS, NO
+from simulator.judges.consistency.verdict import MODELS, NO, YES
 from simulator.scenarios.mistake import Mistake, Phrase
 
 STEPS = 50_000
@@ -18,13 +18,19 @@ def rejection(rows: Iterable[dict], model: str) -> dict | None:
 
     at_ns: when the last operation of the part that cannot be explained was over; node: its client.
     """
+    return checked(rows, model)[1]
+
+
+def checked(rows: Iterable[dict], model: str) -> tuple[bool, dict | None]:
+    """Whether the history was decided, and its `rejection`. A history in which no operation succeeded holds only vacuously."""
     history = of_rows(rows)
     verdict = judge(history, (model,), STEPS)[0]
     if verdict.verdict != NO:
-        return None
+        return verdict.verdict == YES and any(one.outcome == "ok" for one in history.operations), None
     part = [history.by_id[id] for id in verdict.conflict or history.by_id]
     last = max((one for one in part if one.completed_ns is not None), key=lambda one: (one.completed_ns, one.id))
-    return {"at_ns": last.completed_ns, "property": model, "template": verdict.template, "values": verdict.values, "node": last.client}
+    return True, {"at_ns": last.completed_ns, "property": model, "template": verdict.template, "values": verdict.values,
+                  "node": last.client}
 
 
 def check_model(model: str, facts: System) -> None:

@@ -6,7 +6,8 @@ values; tallies of different seeds can be merged in any order and any grouping w
 {"done": seeds played, "events": events run, "violations": seeds in which a promise was broken,
  "properties": {key: seeds that broke this one}, "reached": {key: seeds in which this came about},
  "first": {key: the FINDING of the seed that broke this one earliest},
- "earliest": [the FINDINGs that come first, at most EARLIEST_KEPT]}
+ "earliest": [the FINDINGs that come first, at most EARLIEST_KEPT],
+ "unchecked": seeds with no invariant, or with an empty or undecided history; only if there are some}
 FINDING: {"at_ns", "seed", "property", "template", "values", "node"}, the first broken promise of its seed.
 
 Instead of broken promises a Hunt may look for histories that a consistency model rejects; "property" is then the model.
@@ -21,8 +22,10 @@ from math import inf, sqrt
 from simulator.engine.words import N_
 from simulator.scenarios import play
 from simulator.scenarios.document import MAX_SEED, ScenarioDocument, with_config
-from simulator.scenarios.hunts.rejection import rejection
+from simulator.scenarios.hunts.rejection import checked
+from simulator.scenarios.hunts.seed_note import note_seed
 from simulator.scenarios.hunts.strategy import guided_options, nemesis_options_in
+from simulator.scenarios.hunts.unchecked import has_invariants, unchecked_seeds
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.size import expected_work
 
@@ -49,21 +52,28 @@ def search(document: ScenarioDocument, seeds: Iterable[int], beat: Callable[[], 
     """
     tally = nothing()
     for seed in seeds:
-        playing = play.prepare(document, seed, keep=False)
-        playing.rush(lambda playing=playing: playing.events > events_at_most or beat())
-        if playing.events > events_at_most:
-            sentence = N_("Seed {seed} needs more than {most:,} events: reduce duration_s.")
-            raise Mistake("duration_s", Phrase(sentence, seed=seed, most=round(events_at_most)), status=413)
-        tally = merged(tally, tally_of(seed, playing.summary() | _rejected(playing, model)))
+        try:
+            playing = play.prepare(document, seed, keep=False)
+            playing.rush(lambda playing=playing: playing.events > events_at_most or beat())
+            if playing.events > events_at_most:
+                sentence = N_("Seed {seed} needs more than {most:,} events: reduce duration_s.")
+                raise Mistake("duration_s", Phrase(sentence, seed=seed, most=round(events_at_most)), status=413)
+            tally = merged(tally, _checked_tally(document, seed, playing, model))
+        except Exception as error:
+            note_seed(error, seed)
+            raise
     return tally
 
 
-def _rejected(playing, model: str) -> dict:
-    """What stands in place of the broken promises where a model is asked for."""
-    if not model:
-        return {}
-    found = rejection(playing.asked(), model)
-    return {"breaches": [found] if found else []}
+def _checked_tally(document: ScenarioDocument, seed: int, playing, model: str) -> dict:
+    """The tally of a finished run. With a model, its verdict replaces the invariants."""
+    summary = playing.summary()
+    if model:
+        decided, found = checked(playing.asked(), model)
+        summary = summary | {"breaches": [found] if found else []}
+    else:
+        decided = bool(summary["breaches"]) or has_invariants(document)
+    return tally_of(seed, summary) | ({} if decided else {"unchecked": 1})
 
 
 def tally_of(seed: int, summary: dict) -> dict:
@@ -85,11 +95,13 @@ def merged(one: dict, other: dict) -> dict:
     first = dict(one["first"])
     for key, found in other["first"].items():
         first[key] = min(found, first.get(key, found), key=_order)
+    unchecked = unchecked_seeds(one) + unchecked_seeds(other)
     return {
         **{name: one[name] + other[name] for name in ("done", "events", "violations")},
         **{name: _sums(one[name], other[name]) for name in ("properties", "reached")},
         "first": dict(sorted(first.items())),
         "earliest": sorted([*one["earliest"], *other["earliest"]], key=_order)[:EARLIEST_KEPT],
+        **({"unchecked": unchecked} if unchecked else {}),
     }
 
 
@@ -117,8 +129,10 @@ def hunted(document: ScenarioDocument, overrides: dict | None = None, pairs: Ite
 
     pairs: the KEY=VALUE settings that are in `document` already. Like `overrides`, they are kept even where they equal a default.
     """
-    made = with_nemesis(document, overrides)
-    changes = guided_options(document, made, {*(overrides or {}).get("nemesis", {}), *nemesis_options_in(pairs)})
+    made, named = with_nemesis(document, overrides), set(nemesis_options_in(pairs))
+    if "rate_per_s" in named:
+        made = with_config(document, overrides or {})
+    changes = guided_options(document, made, {*(overrides or {}).get("nemesis", {}), *named})
     return with_config(made, {"nemesis": changes}) if changes else made
 
 

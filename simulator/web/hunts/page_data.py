@@ -1,6 +1,6 @@
 """A HUNT as a page shows it: rows, sentences and the figure of the rate. All texts in the language in force.
 
-FACTS: {"share" (0..1 done), "sentence" (what came out, so far), "tone": "ok" | "failed" | "unknown" | "", "interval":
+FACTS: {"share" (0..1 done), "sentence" (what came out, so far), "tone": "ok" | "failed" | "unknown" | "", "checked" (seeds), "interval":
  FIGURE | null, "promises": [{"key", "sentence", "count", "share", "first": FINDING | null}], "sometimes": [{"key",
  "sentence", "count", "share"}], "bug": sentence | "", "faults_a_second", "faults":
  [title, ...], "last_seed", "shrunk": what has been made of the worst seed's schedule | ""}
@@ -17,7 +17,7 @@ ROUND = (0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1.0)
 
 def facts_of(hunt: dict, system: dict) -> dict:
     """The FACTS of a HUNT of a SYSTEM."""
-    done = hunt["done"]
+    done, checked = hunt["done"], hunt["done"] - hunt["unchecked"]
     nemesis = hunt["config"]["nemesis"]
     titles = {spec["kind"]: spec["title"] for spec in system["actions"]}
     promised = system["properties"]
@@ -27,7 +27,8 @@ def facts_of(hunt: dict, system: dict) -> dict:
     properties = [{**one, "count": hunt["properties" if one["always"] else "reached"].get(one["key"], 0)} for one in promised]
     rows = [{**row, "share": percent(row["count"] / done) if done else "", "first": hunt["first"].get(row["key"])} for row in properties]
     return {
-        "share": done / hunt["seeds"], "tone": _tone(hunt), "sentence": _sentence(hunt), "interval": _figure(hunt) if done else None,
+        "share": done / hunt["seeds"], "tone": _tone(hunt), "sentence": _sentence(hunt), "interval": _figure(hunt) if checked else None,
+        "checked": checked,
         "rate": percent(hunt["rate"]) if done else "–", "low": percent(hunt["interval"][0]), "high": percent(hunt["interval"][1]),
         "promises": [row for row in rows if row["always"]], "sometimes": [row for row in rows if not row["always"]],
         "bug": next((twin["sentence"] for twin in system["twins"] if twin["key"] == hunt["faulty"]), ""),
@@ -46,18 +47,32 @@ def percent(share: float) -> str:
 def _tone(hunt: dict) -> str:
     if hunt["violations"]:
         return "failed"
+    if hunt["done"] and hunt["unchecked"] == hunt["done"]:
+        return "unknown"
     return "ok" if hunt["state"] == "done" else "unknown" if hunt["state"] in ("failed", "budget", "cancelled") else ""
 
 
 def _sentence(hunt: dict) -> str:
-    done, broken = hunt["done"], hunt["violations"]
+    unchecked, done = hunt["unchecked"], hunt["done"]
+    if not unchecked:
+        return _outcome(hunt)
+    reason = _("The history is empty or undecided.") if hunt["model"] else _("This setup has no invariants.")
+    if unchecked == done:
+        return f"{_('Nothing was checked.')} {reason}"
+    count, seeds = (number_format(number, use_l10n=True, force_grouping=True) for number in (unchecked, done))
+    return " ".join((_outcome(hunt), _("{count} of {seeds} seeds could not be checked.").format(count=count, seeds=seeds), reason))
+
+
+def _outcome(hunt: dict) -> str:
+    broken = hunt["violations"]
+    done = hunt["done"] - (0 if broken else hunt["unchecked"])
     if not done:
         return _("Searching the first seeds.") if hunt["phase"] else _("No seeds were searched.")
     seeds = number_format(done, use_l10n=True, force_grouping=True)
     if not broken:
         sentence = ngettext("No invariant was violated in {seeds} seed.", "No invariant was violated across {seeds} seeds.", done).format(seeds=seeds)
         bound = _("With 95 % confidence, fewer than {share} of all possible seeds lead to an invariant violation.").format(share=percent(hunt["interval"][1]))
-        return f"{sentence} {bound}"
+        return sentence if hunt["unchecked"] else f"{sentence} {bound}"
     sentence = ngettext("{count} of {seeds} seeds violated an invariant.", "{count} of {seeds} seeds violated an invariant.", broken)
     return sentence.format(count=number_format(broken, use_l10n=True, force_grouping=True), seeds=seeds)
 

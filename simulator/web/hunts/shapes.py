@@ -75,6 +75,7 @@ class HuntShape(s.Serializer):
     engine_version = s.CharField()
     events = s.IntegerField()
     violations = s.IntegerField(help_text=N_("Seeds that violated an invariant."))
+    unchecked = s.IntegerField(help_text=N_("Seeds that could not be checked: the history is empty or undecided, or no invariant applies."))
     rate = s.FloatField(allow_null=True, help_text=N_("The fraction of searched seeds that violate an invariant; null until the first "
                                                       "seed has finished."))
     interval = s.ListField(child=s.FloatField(), min_length=2, max_length=2, help_text=N_(

@@ -73,7 +73,9 @@ class Command(BaseCommand):
         return _json(found) if as_json else "\n".join(_lines(found, document))
 
     def _shrink(self, document: "ScenarioDocument", tally: dict) -> dict | None:
-        return _shrunk(document, tally)
+        from simulator.scenarios.hunts.minimization import shrink
+
+        return shrink(document, tally)
 
     def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> dict:
         from simulator.scenarios.hunts import search as hunting
@@ -87,17 +89,6 @@ class Command(BaseCommand):
         return tally
 
 
-def _shrunk(document: "ScenarioDocument", tally: dict) -> dict | None:
-    from simulator.scenarios.hunts import minimization
-
-    if not tally["earliest"]:
-        return None
-    shrinking = minimization.begin(document, tally["earliest"][0]["seed"], tally["earliest"][0]["property"])
-    while shrinking["state"] not in minimization.OVER:
-        shrinking = minimization.step(document, shrinking)
-    return shrinking
-
-
 def _json(found: dict) -> str:
     return json.dumps(found, indent=1, ensure_ascii=False, allow_nan=False)
 
@@ -109,10 +100,13 @@ def _counted(count: int, noun: str) -> str:
 def _lines(found: dict, document: "ScenarioDocument"):
     """What was found, for a person."""
     from simulator.runs.told import told
+    from simulator.scenarios.hunts.unchecked import unchecked_reason, unchecked_seeds
 
     low, high = found["interval"]
     seeds = _counted(found["done"], "seed")
     yield f"violations: {found['violations']:,} of {seeds} ({found['rate']:.3%}; 95 % CI: {low:.3%} to {high:.3%})"
+    if unchecked := unchecked_seeds(found):
+        yield f"unchecked: {unchecked:,} of {seeds} ({unchecked_reason(found['model'])})"
     yield f"events: {found['events']:,}"
     if found["model"]:
         yield f"histories that violate {found['model']}: {found['violations']:,}"
@@ -130,6 +124,8 @@ def _lines(found: dict, document: "ScenarioDocument"):
     if small["state"] == "lost":
         yield "minimal schedule: none; the violation does not recur when the faults are replayed without the nemesis"
         return
+    if told(small["breach"]) != told(worst):
+        yield f"violation with only the minimal schedule: {told(small['breach'])} (at {small['breach']['at_ns'] / 1e9:.9f} s)"
     actions, attempts = _counted(len(small["schedule"]), "action"), _counted(small["tried"], "attempt")
     yield f"minimal schedule: {len(small['actions'])} of {actions}, after {attempts}"
     for action in small["actions"]:

@@ -3,6 +3,7 @@
 import json
 from argparse import ArgumentParser
 from collections.abc import Iterator
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from django.core.management.base import CommandError
@@ -50,13 +51,41 @@ class Command(TerminalCommand, hunt.Command):
                 self.say(f"No seed failed, so there is no run to {'save' if path else 'open'}.")
             return
         if path:
-            try:
-                path.write_text(json.dumps(self._failing.document(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
-            except OSError as error:
-                raise CommandError(f"{path}: {error.strerror}.") from None
-            self.say(f"Saved the failing scenario as {path}.")
+            self._save(path, self._failing)
         if options.get("open"):
             show(self, self._stage, self._failing.system)
+
+    def _save(self, path: Path, document: "ScenarioDocument") -> None:
+        try:
+            path.write_text(json.dumps(document.document(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+        except OSError as error:
+            raise CommandError(f"{path}: {error.strerror}.") from None
+        self.say(f"Saved the failing scenario as {path}.")
+
+    def _report_exception(self, error: BaseException, document: "ScenarioDocument", shrinking: bool = False) -> None:
+        """Save the seed that raised `error`. On a terminal, an exception in custom code becomes a short CommandError."""
+        from simulator.runs import Mistake
+        from simulator.scenarios.hunts.seed_note import seed_of
+        from simulator.terminal.custom_traceback import custom_traceback
+
+        self.progress.close()  # the base command may write to standard error
+        seed = seed_of(error)
+        if seed is None or isinstance(error, Mistake):
+            return
+        path = None if shrinking else output_path(self.options)  # while shrinking, it is not the seed's own faults that raise it
+        if path:
+            self._save(path, document.model_copy(update={"seed": seed}))
+        lines = custom_traceback(error)
+        if not lines or self.options.get("traceback") or not self.stderr.isatty():
+            return
+        again = (["simulate", str(self.options["output"]), *self.flags("systems")] if path
+                 else [*self._same(), "--first-seed", str(seed), "--seeds", "1"])
+        when = f"while shrinking the fault schedule of seed {seed}" if shrinking else f"with seed {seed}"
+        lines += [f"It was raised {when}. To repeat it (add --traceback for all frames):", f"  {command_line(again)}"]
+        raise CommandError("\n".join(lines)) from None
+
+    def _same(self) -> list[str]:
+        return ["hunt", str(self.options["scenario"]), *self.flags("pairs", "model", "systems")]
 
     def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> Result:
         from simulator.python_api.errors import DistvizError
@@ -76,15 +105,18 @@ class Command(TerminalCommand, hunt.Command):
             return tally
         except DistvizError as error:
             raise CommandError(with_flag(str(error))) from None
-        except BaseException:
-            self.progress.close()  # the base command may write to standard error
+        except BaseException as error:
+            self._report_exception(error, document)
             raise
 
     def _shrink(self, document: "ScenarioDocument", tally: Result) -> Result | None:
-        from simulator.python_api.hunt_search import shrink
+        from simulator.scenarios.hunts.minimization import shrink
 
         try:
             return self._from_server[0] if self._from_server else shrink(document, tally, self.progress.step("Shrinking", "attempts"))
+        except Exception as error:
+            self._report_exception(error, document, shrinking=True)
+            raise
         finally:
             self.progress.close()
 
@@ -93,17 +125,17 @@ class Command(TerminalCommand, hunt.Command):
         self._failing, self._violation_ns = _failing_run(document, result) if result.part("shrunk") else (None, 0)
         if as_json or not self.screen.is_terminal:
             return super()._output(found, document, as_json)
-        from simulator.terminal.hunt_report import write_hunt
+        from simulator.terminal.hunt_report import checked_nothing, write_hunt
         from simulator.terminal.page import Page
         from simulator.terminal.run_report import write_ending
 
         page = Page(self.screen)
         verdict = write_hunt(page, document, self._seeds, result, bool(self.options.get("stop_at_first")))
-        write_ending(page, verdict, self._next())
+        write_ending(page, verdict, () if checked_nothing(result) else self._next())
         return page.render()
 
     def _next(self) -> Iterator[tuple[str, str]]:
-        same = ["hunt", str(self.options["scenario"]), *self.flags("pairs", "model", "systems")]
+        same = self._same()
         if self._failing is None:
             more = ["--first-seed", str(self._seeds.stop), "--seeds", str(10 * len(self._seeds)), *self.flags("jobs", "server")]
             more += ["--stop-at-first"] * bool(self.options.get("stop_at_first"))
