@@ -16,7 +16,7 @@ from simulator.engine.plain import named, plain
 FEW = 4
 """A tuple with at most this many items is stored whole."""
 
-MANY = 10
+MANY = 8
 """A dict with more entries than this is searched for changes by iterators, which are slower to set up and faster for each entry."""
 
 _NOTHING = object()
@@ -37,18 +37,23 @@ def _entries(before: object, after: dict[object, object]) -> Edit:
         return WHOLE, after
     pairs: Iterable[tuple[object, object]] = after.items()
     if len(after) > MANY:
-        pairs = compress(pairs, map(is_not, after.values(), map(before.get, after, repeat(_NOTHING))))
+        same_keys = len(before) == len(after) and [*before] == [*after]
+        pairs = compress(pairs, map(is_not, after.values(), before.values() if same_keys else map(before.get, after, repeat(_NOTHING))))
     came, kept = [], len(after)
     for key, value in pairs:
         if key not in before:
             came.append((key, value))
             kept -= 1
-        elif (old := before[key]) is not value and old != value:
+        elif before[key] is not value and before[key] != value:
             came.append((key, value))
     logs = came and type(came[0][1]) is Log
     if len(came) == len(after) and not logs:
         return WHOLE, after
-    gone = () if kept == len(before) else tuple(filterfalse(after.__contains__, before))
+    gone: tuple[object, ...] = ()
+    if kept + 1 == len(before):  # the usual case is one key, often the first
+        gone = (next(filterfalse(after.__contains__, before)),)
+    elif kept < len(before):
+        gone = tuple(filterfalse(after.__contains__, before))
     return _logs(before, came, gone) if logs else (ENTRIES, (gone, tuple(came)))
 
 

@@ -70,9 +70,12 @@ class Log(Generic[Entry]):
 
     def __eq__(self, other: object) -> bool:
         if isinstance(other, Log):
-            if self.items is other.items and self.start == other.start:
+            if self.size != other.size or (self.items is other.items and self.start == other.start):
                 return self.size == other.size
-            return self.size == other.size and self[:] == other[:]
+            mine, theirs = self.items, other.items
+            if self.size and mine[self.start:self.start + 1] != theirs[other.start:other.start + 1]:  # a window that has moved on
+                return False
+            return mine[self.start:self.start + self.size] == theirs[other.start:other.start + other.size]
         return self[:] == other if isinstance(other, tuple) else NotImplemented
 
     def __repr__(self) -> str:

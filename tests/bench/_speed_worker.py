@@ -3,6 +3,7 @@
 It prints {scenario: system} as one line of JSON, then answers each line "MODE SCENARIO" with "EVENTS CPU_SECONDS".
 """
 
+import gc
 import json
 import sys
 import time
@@ -30,11 +31,17 @@ def serve() -> None:
     """Answer requests until the input ends."""
     documents = builtin()
     print(json.dumps({name: document.system for name, document in documents.items()}), flush=True)
+    spent_s = 0.0
     for line in sys.stdin:
         mode, name = line.split()
+        if spent_s > 1.0:  # so that no run pays for collecting the garbage of many before it
+            gc.collect()
+            spent_s = 0.0
         began = time.process_time()
         events = run(mode, documents[name])
-        print(events, time.process_time() - began, flush=True)
+        took_s = time.process_time() - began
+        spent_s += took_s
+        print(events, took_s, flush=True)
 
 
 if __name__ == "__main__":

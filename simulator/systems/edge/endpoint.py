@@ -128,18 +128,18 @@ class MqttEndpoint(Node[Config]):
 
     def receive(self, m: packets.Sequenced, src: str) -> Session | None:
         """Return the session if `m` is the next packet on its connection, or None if `m` must be ignored."""
-        session = self.sessions.get(m.client)
+        session, number = self.sessions.get(m.client), m.number
         if session is None or session.connection != m.connection:
             self.send(src, Reset(m.client, m.connection))
             return None
-        if not session.open or m.number <= session.last_received:
+        if not session.open or number <= session.last_received:
             return None
-        if m.number > session.last_received + 1 and not session.policy.resend_ns:
+        if number > session.last_received + 1 and not session.policy.resend_ns:
             self.abort_connection(session)
             return None
         if session.pings is not None:
             session.pings.advance(self.cluster.now_ns)
-        session.last_received, session.received_ns, session.pinged = m.number, self.cluster.now_ns, False
+        session.last_received, session.received_ns, session.pinged = number, self.cluster.now_ns, False
         return session
 
     def _current_session(self, m: packets.Connack | packets.Disconnect | Reset) -> Session | None:
@@ -150,7 +150,8 @@ class MqttEndpoint(Node[Config]):
 
     def on_publish(self, m: packets.Publish, src: str) -> None:
         """Receive an application message."""
-        self.observer.outcomes.packet_ended(self.cluster.event)
+        if self.observer.outcomes.packets:
+            self.observer.outcomes.packet_ended(self.cluster.event)
         if session := self.receive(m, src):
             delivery.on_publish(self, session, m)
 

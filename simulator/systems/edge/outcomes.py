@@ -51,7 +51,8 @@ class Leg:
 
     def begin(self, reading: Reading, alarm: bool) -> None:
         """Start tracking a reading on this leg."""
-        tracked = self._tracked[reading.serial] = self.unheld[reading.serial] = Tracked(reading.readings, alarm, self._default_loss)
+        serial = reading.serial
+        tracked = self._tracked[serial] = self.unheld[serial] = Tracked(reading.readings, alarm, self._default_loss)
         self._count(tracked, 1)
 
     def hold(self, serial: int, holder: int) -> None:

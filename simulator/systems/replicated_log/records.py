@@ -144,9 +144,11 @@ def with_epoch(epochs: Epochs, epoch: int, offset: int) -> Epochs:
 
 def epoch_end(epochs: Epochs, epoch: int, end: int) -> tuple[int, int]:
     """(the largest epoch up to `epoch`, its end offset) in a log that ends at `end`; (-1, 0) if there is none."""
-    for nth in range(len(epochs) - 1, -1, -1):
+    if epochs and epochs[-1][0] <= epoch:
+        return epochs[-1][0], end
+    for nth in range(len(epochs) - 2, -1, -1):
         if epochs[nth][0] <= epoch:
-            return epochs[nth][0], epochs[nth + 1][1] if nth + 1 < len(epochs) else end
+            return epochs[nth][0], epochs[nth + 1][1]
     return -1, 0
 
 

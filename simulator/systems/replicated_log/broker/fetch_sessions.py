@@ -14,7 +14,8 @@ MAX_FETCH_BYTES = 1_048_576
 
 def mark_ready(broker: BrokerState, session: FetchSession, partition: str) -> None:
     """Mark the partition as having data or an error for this session."""
-    resume(broker, session)
+    if session.suspended is not None:
+        resume(broker, session)
     session.ready[partition] = None
     if session.since_ns is not None:
         broker.ready_readers[session.reader] = None
@@ -61,25 +62,24 @@ def open_session(broker: BrokerState, reader: str, follower: bool, full: bool) -
 
 def update_position(broker: BrokerState, session: FetchSession, position: FetchPosition) -> bool:
     """Record a reader's fetch offset for a partition; return whether it is valid in this leader's log."""
-    replica = broker.replicas.get(position.partition)
+    partition, offset, epoch, last_epoch = position
+    replica = broker.replicas.get(partition)
     leadership = replica.leadership if replica is not None else None
-    session.offsets[position.partition] = position.offset
-    if replica is None or leadership is None or position.epoch not in (-1, leadership.epoch):
-        return _override(session, PartitionData(position.partition, NOT_LEADER, leadership.epoch if leadership else -1, (), 0, 0))
+    session.offsets[partition] = offset
+    if replica is None or leadership is None or (epoch != -1 and epoch != leadership.epoch):
+        return _override(session, PartitionData(partition, NOT_LEADER, leadership.epoch if leadership else -1, (), 0, 0))
     if session.follower:
-        cut = diverging_epoch(replica.epochs, replica.end, position.last_epoch, position.offset)
-        if cut is None and position.offset > replica.end:
+        cut = diverging_epoch(replica.epochs, replica.end, last_epoch, offset)
+        if cut is None and offset > replica.end:
             cut = leadership.epoch, replica.end
         if cut is not None:
-            return _override(session,
-                             PartitionData(position.partition, "", leadership.epoch, (), replica.start, replica.high_watermark, cut))
+            return _override(session, PartitionData(partition, "", leadership.epoch, (), replica.start, replica.high_watermark, cut))
     else:
         leadership.readers[session.reader] = session
-        if not replica.start <= position.offset <= replica.end:
-            return _override(session,
-                             PartitionData(position.partition, OUT_OF_RANGE, leadership.epoch, (), replica.start, replica.high_watermark))
-    if position.offset < _readable(broker, replica, session):
-        session.ready[position.partition] = None
+        if not replica.start <= offset <= replica.end:
+            return _override(session, PartitionData(partition, OUT_OF_RANGE, leadership.epoch, (), replica.start, replica.high_watermark))
+    if offset < _readable(broker, replica, session):
+        session.ready[partition] = None
     return True
 
 
@@ -152,7 +152,8 @@ def park(broker: BrokerState, session: FetchSession) -> None:
 
 def unpark(broker: BrokerState, session: FetchSession) -> None:
     """End the delay. On a healthy link the timer stays set for the next fetch, which saves setting one per fetch."""
-    resume(broker, session)
+    if session.suspended is not None:
+        resume(broker, session)
     session.since_ns = None
     if session.exact:
         session.timer_set = session.exact = False

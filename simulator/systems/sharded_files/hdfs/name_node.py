@@ -118,14 +118,17 @@ class NameNode(Serving):
 
     def show(self) -> None:
         """Bring the visible fields up to date."""
-        told = {known.id: known.state if known.state == "dead" or not known.admin else known.admin
-                for known in self.known.values() if known.state != "live" or known.admin}
+        told = {}
+        for known in self.known.values():
+            if known.admin or known.state != "live":
+                told[known.id] = known.state if known.state == "dead" or not known.admin else known.admin
         if told != self.liveness:
             self.liveness = told
         self.blocks = len(self.space.blocks)
         self.under_replicated, self.lost, self.replicating = self.map.counts()
         more = self.map.trimmed - getattr(self, "trimmed", 0)
-        count(self, "trimmed", more if more > 0 else 0)
+        if more > 0:
+            count(self, "trimmed", more)
         self.trimmed = self.map.trimmed
         observe(self)
 
