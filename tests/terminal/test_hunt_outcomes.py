@@ -81,9 +81,10 @@ def test_each_violation_is_shown_with_its_own_run(systems):
 
 def test_a_handlers_exception_is_short_on_a_terminal_and_can_be_repeated(systems, tmp_path_factory):
     def message(*words):
+        stderr = Terminal()
         with pytest.raises(CommandError) as raised:
-            call_command(*map(str, words), stdout=StringIO(), stderr=Terminal())
-        assert raised.value.returncode == 1
+            call_command(*map(str, words), stdout=StringIO(), stderr=stderr)
+        assert raised.value.returncode == 1 and "ZeroDivisionError" not in stderr.getvalue()  # it is reported only once
         return str(raised.value)
 
     systems.save("token_ring.py", RAISES)

@@ -27,7 +27,7 @@ class Command(BaseCommand):
 
     def add_arguments(self, parser):
         """See --help."""
-        parser.add_argument("scenario", metavar="SCENARIO", help="a scenario's JSON file, an exported run, - for standard input, or the key of a built-in scenario")
+        parser.add_argument("scenario", metavar="SCENARIO", help="a scenario's JSON file, an exported run, - for standard input, or the key of a scenario or system")
         parser.add_argument("--seeds", type=int, default=1000, help="number of seeds (default: 1000)")
         parser.add_argument("--first-seed", type=int, default=1, help="first seed (default: 1)")
         parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=(
@@ -63,6 +63,8 @@ class Command(BaseCommand):
             raise CommandError(str(folder.custom_error_message(error))) from None
         except OSError as trouble:
             raise CommandError(f"{trouble.filename}: {trouble.strerror}.") from None
+        except CommandError:
+            raise
         except Exception as error:
             if said := folder.custom_error_message(error) or place_of(error):  # in code of a system's own: first where, then the trace
                 self.stderr.write(said)
