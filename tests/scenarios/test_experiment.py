@@ -324,7 +324,8 @@ def test_the_findings_and_their_sentence():
     assert {load["largest_stable"] for load in answer["loads"]} == {8} and not any(load["open"] for load in answer["loads"])
     said = str(findings.sentence(base, plan, answer, found))
     assert said == ("The highest sustained load is 8 requests/s. "
-                    "Least connections has a significantly lower p99 latency than all others at 2 of 3 points.")
+                    "Least connections has a significantly lower p99 latency than all others that sustain the load, "
+                    "for 2 of the 3 settings of the other options.")
 
 
 def test_the_assumptions_fit_what_was_asked(document):

@@ -68,13 +68,34 @@ TWO = {(0, 3): "b", (1, 3): "b", (0, 2): "b", (1, 2): "b"}
      "No significant difference in mean latency: 50 ms with Least connections, 200 ms with Random."),
     ([None, None, 200.0, 100.0], {(2, 3): "b"}, "p99_ms",
      "This load cannot be sustained with Random and Round robin. Least connections has the lowest p99 latency (100 ms), "
-     "significantly below all others; Power of two choices has the highest (200 ms)."),
+     "significantly below all others that sustain the load; Power of two choices has the highest (200 ms)."),
     ([None, None, None, 100.0], {}, "p99_ms", "Only Least connections can sustain this load (p99 latency: 100 ms)."),
     ([None, None, None, None], {}, "p99_ms", "No configuration can sustain this load. Random has the lowest error rate, 50 %."),
 ])
 def test_lowest_latency_is_reported_for_displayed_metric(latencies, lower, measure, said):
     found, cells = compared(latencies, lower)
     assert str(headline(DOCUMENT, PLAN, found, cells, measure)) == said
+
+
+@pytest.mark.proof
+@pytest.mark.parametrize(("states", "said"), [
+    (["uub", "uub"], "Only Servers = 16 can sustain this load. "
+                     "The system is unstable with Servers = 4 and Servers = 10, so there is no latency to compare."),
+    (["ueb", "usb"], "The system is unstable with Servers = 4, so there is no latency to compare. "
+                     "Only Servers = 16 can sustain the load for 1 of the 2 settings of the other options. "
+                     "The load is sustained in 3 of 6 configurations. Servers = 16 has a significantly lower p99 latency than all others "
+                     "that sustain the load, for 1 of the 2 settings of the other options."),
+    (["ess", "ess"], "This load cannot be sustained with Servers = 4. No configuration has a significantly lower p99 latency than all "
+                     "others that sustain the load, for any of the 2 settings of the other options."),
+    (["eee", "eee"], "No configuration can sustain this load."),
+])
+def test_no_difference_is_significant_against_configurations_without_a_value(states, said):
+    """One letter per cell: unstable, too many errors, sustained, or sustained and the best of its point."""
+    plan = {"axes": [{"path": "servers.0.count", "values": [4, 10, 16]}]}
+    cells = [{"facts": {"stable": state != "u"}} for state in "".join(states)]
+    points = [{"cells": [3 * number + index for index in range(3)], "served": [index for index, state in enumerate(row) if state in "sb"],
+               "bests": {"p99_ms": row.index("b") if "b" in row else None}} for number, row in enumerate(states)]
+    assert str(headline(DOCUMENT, plan, {"loads": [], "compared": 0, "points": points}, cells, "p99_ms")) == said
 
 
 def test_cell_with_many_errors_is_stable_but_not_served():

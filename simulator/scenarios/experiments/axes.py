@@ -167,7 +167,20 @@ def amount(document: ScenarioDocument, path: str, value: float) -> Phrase:
         return Phrase(N_("{number} requests/s"), number=number)
     if unit:
         return Phrase("{number} {unit}", number=number, unit=unit)
-    return Phrase(N_("{title} {number}"), title=title_of(document, path), number=number)
+    title = title_of(document, path)
+    if title.values.get("title", title) == "Count" and "name" not in title.values and "." in path:
+        return Phrase("{title} = {number}", title=_counted(document, path), number=number)
+    return Phrase(N_("{title} {number}"), title=title, number=number)
+
+
+def _counted(document: ScenarioDocument, path: str) -> Phrase:
+    """The title of what the option "Count" at `path` counts: "Servers", or "Servers, group 2"."""
+    owner = path.rpartition(".")[0]
+    groups, _dot, index = owner.rpartition(".")
+    if not index.isdecimal():
+        return title_of(document, owner)
+    title = title_of(document, groups)
+    return Phrase(N_("{title}, group {number}"), title=title, number=int(index) + 1) if len(value_at(document, groups)) > 1 else title
 
 
 def name_of(document: ScenarioDocument, path: str, value) -> Phrase:

@@ -43,9 +43,18 @@ NOT_WITH = N_("This load cannot be sustained with {names}.")
 LEADS = N_("{name} has the lowest {measure} ({best}), significantly below all others; {last} has the highest ({worst}).")
 TIED = N_("{names} tie for the lowest {measure} ({best} to {level}, no significant difference); {last} has the highest ({worst}).")
 NO_DIFFERENCE = N_("No significant difference in {measure}: {best} with {name}, {worst} with {last}.")
-WINS = N_("{name} has a significantly lower {measure} than all others at {count} of {points} points.")
-SHARED_WINS = N_("{names} each have a significantly lower {measure} than all others at {count} of {points} points.")
-NO_WINS = N_("No configuration has a significantly lower {measure} than all others at any of the {points} points.")
+LEADS_SERVED = N_("{name} has the lowest {measure} ({best}), significantly below all others that sustain the load; "
+                  "{last} has the highest ({worst}).")
+WINS = N_("{name} has a significantly lower {measure} than all others that sustain the load, "
+          "for {count} of the {points} settings of the other options.")
+SHARED_WINS = N_("{names} each have a significantly lower {measure} than all others that sustain the load, "
+                 "for {count} of the {points} settings of the other options.")
+NO_WINS = N_("No configuration has a significantly lower {measure} than all others that sustain the load, "
+             "for any of the {points} settings of the other options.")
+UNSTABLE = N_("The system is unstable with {names}, so there is no latency to compare.")
+ALWAYS_ONLY = N_("Only {name} can sustain this load.")
+SOMETIMES_ONLY = N_("Only {name} can sustain the load for {count} of the {points} settings of the other options.")
+SUSTAINED = N_("The load is sustained in {served} of {count} configurations.")
 
 TODAY, OWN_LOAD = N_("today's load"), N_("the scenario's load")
 NEAREST_LOAD = N_("{load} (the tested load nearest to the scenario's)")
@@ -66,10 +75,12 @@ def headline(document: ScenarioDocument, plan: Plan, answer: LatencyAnswer, cell
     if answer["points"] and answer["compared"] is not None and not against_current:
         name = _names(document, plan, answer["compared"])
         points = answer["points"]
-        sentences += _one_point(points[0], cells, measure, name) if len(points) == 1 else [_many_points(points, measure, name)]
+        if len(points) == 1:
+            sentences += _one_point(points[0], cells, measure, name)
+        else:  # the sentence about the highest load already says what is not sustained
+            sentences += [*([] if answer["loads"] else _not_sustained(points, cells, name)), *_many_points(points, measure, name)]
     if not sentences:
-        sentences.append(Phrase(N_("The load is sustained in {served} of {count} configurations."), served=answer["served"],
-                                count=len(cells)))
+        sentences.append(Phrase(SUSTAINED, served=answer["served"], count=len(cells)))
     return joined(sentences)
 
 
@@ -203,7 +214,7 @@ def _one_point(point: LatencyPoint, cells: Sequence[LatencyCell], measure: Laten
     values |= {"last": name(last), "worst": _format_latency(latencies[last])}
     tied = [index for index in sorted(latencies, key=latencies.__getitem__) if index == first or not _leads(point, first, index, measure)]
     if len(tied) == 1:
-        return [*sentences, Phrase(LEADS, **values)]
+        return [*sentences, Phrase(LEADS_SERVED if overloaded else LEADS, **values)]
     if last in tied:
         return [*sentences, Phrase(NO_DIFFERENCE, **values)]
     del values["name"]
@@ -228,16 +239,40 @@ def _leads(point: LatencyPoint, first: int, other: int, measure: LatencyMetric) 
     return difference is not None and difference["lower"] == ("a" if first == a else "b")
 
 
-def _many_points(points: Sequence[LatencyPoint], measure: LatencyMetric, name: Callable[[int], Phrase]) -> Phrase:
-    wins = [best for point in points if (best := point["bests"][measure]) is not None]
+def _not_sustained(points: Sequence[LatencyPoint], cells: Sequence[LatencyCell], name: Callable[[int], Phrase]) -> list[Phrase]:
+    """Sentences about the compared values that do not sustain the load, and about those that are left without a rival."""
+    indices = range(len(points[0]["cells"]))
+    never = [index for index in indices if not any(index in point["served"] for point in points)]
+    unstable = [index for index in never if not any(cells[point["cells"][index]]["facts"]["stable"] for point in points)]
+    sentences = [Phrase(UNSTABLE, names=listed([name(index) for index in unstable]))] if unstable else []
+    if len(never) == len(indices):
+        return [Phrase(NONE_SERVES), *sentences]
+    if failing := [name(index) for index in never if index not in unstable]:
+        sentences.append(Phrase(NOT_WITH, names=listed(failing)))
+    alone = [point["served"][0] for point in points if len(point["served"]) == 1]
+    if alone:
+        most = max(alone, key=alone.count)
+        if alone.count(most) == len(points):
+            return [Phrase(ALWAYS_ONLY, name=name(most)), *sentences]
+        sentences.append(Phrase(SOMETIMES_ONLY, name=name(most), count=alone.count(most), points=len(points)))
+    served = sum(len(point["served"]) for point in points)
+    if served < len(points) * (len(indices) - len(never)):
+        sentences.append(Phrase(SUSTAINED, served=served, count=len(cells)))
+    return sentences
+
+
+def _many_points(points: Sequence[LatencyPoint], measure: LatencyMetric, name: Callable[[int], Phrase]) -> list[Phrase]:
+    """The value that most often has the lowest latency. A difference can be significant only where two values sustain the load."""
+    contested = [point for point in points if len(point["served"]) > 1]
+    wins = [best for point in contested if (best := point["bests"][measure]) is not None]
     values = {"measure": Phrase(MEASURES[measure]), "points": len(points)}
     if not wins:
-        return Phrase(NO_WINS, **values)
+        return [Phrase(NO_WINS, **values)] if contested else []
     most = max(map(wins.count, wins))
     names = [name(index) for index in sorted(set(wins)) if wins.count(index) == most]
     if len(names) == 1:
-        return Phrase(WINS, name=names[0], count=most, **values)
-    return Phrase(SHARED_WINS, names=listed(names), count=most, **values)
+        return [Phrase(WINS, name=names[0], count=most, **values)]
+    return [Phrase(SHARED_WINS, names=listed(names), count=most, **values)]
 
 
 def _format_latency(ms: float) -> str:
