@@ -1,5 +1,7 @@
 """`Experiment`, the result of `experiment`."""
 
+import csv
+import io
 import json
 import os
 from dataclasses import replace
@@ -55,13 +57,17 @@ class Experiment:
 
     @cached_property
     def differences(self) -> Table:
-        """The paired differences, b minus a, between the values of the compared axis. `significant` includes the Holm correction."""
+        """The means of the differences per seed, b minus a, between the compared values. `significant` includes the Holm correction."""
         return experiment_tables.differences(self._summary)
 
     @cached_property
     def ranking(self) -> Table:
-        """The values of the compared axis for each metric and each combination of the other axes' values, best first."""
-        return experiment_tables.ranking(self._summary, self.cells)
+        """The values of the compared axis for each metric and each combination of the other axes' values, best first.
+
+        `estimate` is the value in `cells`, which for a percentile is pooled over all seeds. `seed_mean` is the mean of the seeds' own
+        values, on which `half` and `differences` are based.
+        """
+        return experiment_tables.ranking(self._summary, self.cells, self.replications)
 
     @cached_property
     def load_limits(self) -> Table:
@@ -103,12 +109,19 @@ class Experiment:
         return str(report.render(self._data, self.summary, limits, report.request_body(self._data)))
 
     def save(self, path: str | os.PathLike[str]) -> None:
-        """Write `summary` to a .json file, the report to an .html file, or the chart to an .svg file."""
+        """Write `cells` to a .csv file, `summary` to a .json file, the report to an .html file, or the chart to an .svg file."""
         writers = {".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n",
-                   ".html": self.html, ".htm": self.html, ".svg": self.chart}
+                   ".csv": self._csv, ".html": self.html, ".htm": self.html, ".svg": self.chart}
         if (write := writers.get(Path(path).suffix.lower())) is None:
-            raise DistvizError("The name must end in .json (the results), .html (the report) or .svg (the chart).", "path")
-        Path(path).write_text(write(), encoding="utf-8")
+            raise DistvizError("The name must end in .csv (the cells), .json (the results), .html (the report) or .svg (a chart).", "path")
+        Path(path).write_text(write(), encoding="utf-8", newline="")
+
+    def _csv(self) -> str:
+        from simulator.web.spreadsheet import cell
+
+        text = io.StringIO()
+        csv.writer(text).writerows(map(cell, row) for row in [self.cells.columns, *(row.values() for row in self.cells)])
+        return text.getvalue()
 
     def __repr__(self) -> str:
         return display.as_text(self.verdict, self._parts())
@@ -120,7 +133,9 @@ class Experiment:
 
     def _parts(self) -> list[str | Table]:
         seeds = f"{'At most ' if self._summary['sizing'] else ''}{self._summary['seeds']:,} seeds per configuration"
-        return [self.overview, f"{seeds}; ± is the 95 % confidence interval.", *(f"Warning: {warning}" for warning in self.warnings)]
+        pooled = [] if "metrics" in self._summary else [experiment_tables.POOLED]
+        return [self.overview, f"{seeds}; ± is the 95 % confidence interval.", *pooled,
+                *(f"Warning: {warning}" for warning in self.warnings)]
 
     def _drawing(self, metric: str | None) -> "Drawing":
         from simulator.python_api import experiment_chart  # imports Django's HTML helpers, which takes time

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from math import floor, log10
+from statistics import fmean
 from typing import cast
 
 from simulator.python_api.experiment_summary import Summary, value_label
@@ -12,6 +13,7 @@ from simulator.scenarios.experiments.results import LatencyPoint, MetricPoint, P
 Row = dict[str, object]
 DIFFERENCE_COLUMNS = ("a", "b", "metric", "difference", "half", "seeds", "p", "significant")
 SHOWN_METRICS = 4
+POOLED = "Percentiles are those of the requests of all seeds together; their intervals and differences come from each seed's own."
 NOISE = 1e-9
 """An interval this small relative to its mean is rounding error."""
 
@@ -68,17 +70,22 @@ def differences(summary: Summary) -> Table:
     return Table.from_rows(rows, () if rows else DIFFERENCE_COLUMNS)
 
 
-def ranking(summary: Summary, cells: Table) -> Table:
+def ranking(summary: Summary, cells: Table, replications: Table) -> Table:
     """The compared values for each point and metric, best first."""
     rows, estimated = [], quantities(summary, cells)
+    by_cell: dict[object, list[Row]] = {}
+    for replication in replications:
+        by_cell.setdefault(replication["cell"], []).append(replication)
     for point in summary["answer"].get("points", ()):
         ranks = _metric_ranks(cast(MetricPoint, point)) if "metrics" in summary else _latency_ranks(cast(LatencyPoint, point), cells)
         for metric, index, status in ranks:
             cell, column = cells[point["cells"][index]], estimated[metric].column
             at = [index if other is None else other for other in point["at"]]
-            rows.append({"metric": metric, **_values(summary, at), "cell": cell["cell"], "mean": cell[column],
+            seeds = [cast(float, row[column]) for row in by_cell[cell["cell"]] if row.get(column) is not None]
+            rows.append({"metric": metric, **_values(summary, at), "cell": cell["cell"], "estimate": cell[column],
+                         "seed_mean": fmean(seeds) if seeds and cell[column] is not None else None,
                          "half": cell[f"{column}_half"], "status": status})
-    return Table.from_rows(rows, () if rows else ("metric", "cell", "mean", "half", "status"))
+    return Table.from_rows(rows, () if rows else ("metric", "cell", "estimate", "seed_mean", "half", "status"))
 
 
 def load_limits(summary: Summary) -> Table:

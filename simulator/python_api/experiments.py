@@ -9,6 +9,7 @@ from typing import TypeAlias, cast
 
 from simulator.python_api.arguments import ActionLike, Options, as_json
 from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.experiment_axes import expanded_axis
 from simulator.python_api.experiment_results import Experiment
 from simulator.python_api.experiment_runner import LocalExperiment, run_experiment
 from simulator.python_api.pool import Progress
@@ -37,6 +38,7 @@ def experiment(scenario: Source, axes: Axes | None = None, *, options: Options |
     """Run every combination of the axes' values with the same seeds, and estimate each metric with its 95 % confidence interval.
 
     axes: values by dotted path, such as {"arrivals.rate_per_s": [100, 200]}. By default, those that the browser's form proposes.
+        For a load balancer, "strategy" also takes names and "servers" numbers.
     options, objective, duration_s, actions: change the scenario first, as in `load_scenario`.
     seeds: per configuration. The default is 10, and for a sizing at most 30.
     warm_up_s: the time that is not measured. By default a pilot run of each configuration finds it.
@@ -49,8 +51,10 @@ def experiment(scenario: Source, axes: Axes | None = None, *, options: Options |
         raise DistvizError('sizing must be a mapping, such as {"low": 2, "high": 16, "below_ms": 500}.', "sizing")
     loaded = _load(scenario, options, objective, duration_s, warm_up_s, actions)
     with user_errors():
-        listed = _listed(axes) if axes is not None else [] if sizing is not None else _default_axes(loaded.document)
-    with _named_axes(loaded.document, listed), user_errors():
+        given = _listed(axes) if axes is not None else [] if sizing is not None else _default_axes(loaded.document)
+        expanded = (expanded_axis(loaded.document, axis["path"], axis["values"]) for axis in given)
+        listed = [{"path": path, "values": values} for path, values in expanded]
+    with _named_axes(loaded.document, given), user_errors():
         # Each seed resamples a replayed log, unless the options say otherwise.
         explicit = any(path.endswith("resampled") for path in flattened(options or {}))
         document = planning.changed(loaded.to_dict(), {"config": loaded.document.config if explicit else {}})
@@ -71,7 +75,8 @@ def experiment(scenario: Source, axes: Axes | None = None, *, options: Options |
 def _load(scenario: Source, options: Options | None, objective: str | Mapping[str, object] | None, duration_s: float | None,
           warm_up_s: float | None, actions: Iterable[ActionLike]) -> Scenario:
     more: dict[str, object] = {} if duration_s is None else {"duration_s": duration_s}
-    if duration_s is not None and warm_up_s is not None:  # the scenario's own warm-up may be longer than the new duration
+    sets_duration = duration_s is not None or (isinstance(options, Mapping) and "duration_s" in options)
+    if sets_duration and warm_up_s is not None:  # the scenario's own warm-up may be longer than the new duration
         more["warm_up_s"] = warm_up_s
     if isinstance(objective, Mapping):
         more["objective"], objective = objective, None

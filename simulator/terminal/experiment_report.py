@@ -4,6 +4,7 @@ import re
 from collections.abc import Sequence
 
 from simulator.python_api.experiment_results import Experiment
+from simulator.python_api.experiment_tables import POOLED
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Cell, Page, Styled, Tone
 from simulator.terminal.run_report import write_context
@@ -34,7 +35,7 @@ def write_experiment(page: Page, experiment: Experiment) -> Finding:
                     for result, good in zip(overview[last], passed, strict=True)])
     page.section("Configurations")
     page.table([*names, last], list(zip(*columns, strict=True)), "<" * axes + ">" * (len(columns) - axes), keys=axes)
-    pooled = "" if "metrics" in summary.raw else " The p99 is that of the requests of all seeds together."
+    pooled = "" if "metrics" in summary.raw else f" {POOLED}"
     page.prose(Styled(f"Figures are means over the seeds ± their 95 % confidence intervals.{pooled}", "dim"))
     page.section("Findings")
     for finding in summary.part("answer.sentences").raw.values():  # one for each metric, and they repeat the verdict's beginning

@@ -6,9 +6,9 @@ from math import prod
 
 from django.core.management.base import CommandError
 
+from simulator.python_api.experiment_axes import expanded_axis
 from simulator.scenarios.document import ScenarioDocument
 from simulator.terminal.arguments import split_commas, value_of
-from simulator.terminal.fields import Fields
 
 MAX_LANES = 4
 CURRENT = "current"
@@ -41,17 +41,10 @@ def lanes_of(document: ScenarioDocument, words: Sequence[str], varied: Mapping[s
 def axis_of(document: ScenarioDocument, key: str, typed: Sequence[str]) -> tuple[str, list[object]]:
     """The path and values of an experiment's axis for --vary KEY=A,B."""
     key = key.removeprefix("config.")
-    if document.system == "load_balancer" and key in ("strategy", "strategy.name"):
-        from simulator.runs.management.proxy_terms import strategy_for
-
-        return "strategy", [value_of(text) if text.startswith("{") else strategy_for(text) or {"name": text} for text in typed]
     if key.endswith(".law"):  # the other options of a distribution depend on it, so the whole object is replaced
         return key.removesuffix(".law"), [{"law": text} for text in typed]
-    values = [next(iter(_option(document, key, text).values())) for text in typed]
-    groups = [Fields(value[0]) for value in values if isinstance(value, list) and len(value) == 1]
-    if key == "servers" and len(groups) == len(values) and not any(text.startswith("[") for text in typed):
-        return "servers.0.count", [group.count("count") for group in groups]
-    return key, values
+    path = "strategy" if document.system == "load_balancer" and key == "strategy.name" else key
+    return expanded_axis(document, path, [value_of(text) for text in typed])
 
 
 def _named(document: ScenarioDocument, word: str) -> Options:

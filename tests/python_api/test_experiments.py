@@ -101,6 +101,14 @@ def test_estimates_and_differences_equal_a_recount_of_the_replications(grid):
     assert [(row["strategy.name"], row["status"]) for row in ranked] == [("least_connections", "best"), ("round_robin", "sustained")]
 
 
+def test_the_ranking_separates_pooled_percentiles_from_the_means_that_are_compared(grid):
+    best, other = (row for row in grid.ranking if (row["arrivals.rate_per_s"], row["metric"]) == (170, "p99_ms"))
+    paired, = (row for row in grid.differences if (row["arrivals.rate_per_s"], row["metric"]) == (170, "p99_ms"))
+    assert abs(paired["difference"]) == pytest.approx(other["seed_mean"] - best["seed_mean"])
+    assert best["estimate"] == grid.cells[best["cell"]]["p99_ms"] != pytest.approx(best["seed_mean"])
+    assert "requests of all seeds together" in repr(grid)
+
+
 def test_a_replication_is_the_run_of_its_seed():
     found = distviz.experiment(**CASES["metrics"], jobs=1)
     for row in found.replications:
@@ -198,7 +206,7 @@ def test_bad_input_gets_one_sentence(given, message):
 
 def test_bad_arguments_of_a_result_get_one_sentence(grid, tmp_path):
     for call, message in ((lambda: grid.chart("p42"), "metric must be one of: p99_ms"), (lambda: grid.run(6), "from 0 to 5"),
-                          (lambda: grid.save(tmp_path / "a.csv"), r"must end in \.json")):
+                          (lambda: grid.save(tmp_path / "a.png"), r"must end in \.csv")):
         with pytest.raises(distviz.DistvizError, match=message):
             call()
 

@@ -1,6 +1,5 @@
 """Runs every combination of some options' values over many seeds, and reports estimates with confidence intervals."""
 
-import csv
 import json
 import re
 from argparse import ArgumentParser
@@ -41,7 +40,7 @@ class Command(TerminalCommand):
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
         parser.add_argument("scenario", nargs="?", metavar="SCENARIO", help=(
-            "a built-in scenario's key, a file, or - for standard input; optional with --recording, --proxy-config or --preset"))
+            "a scenario's or system's key, a file, or - for standard input; optional with --recording, --proxy-config or --preset"))
         parser.add_argument("--vary", action="append", default=[], metavar="KEY=A,B,C", help=(
             "an option and the values to test; repeat it for every combination (default: a proposal for the scenario)"))
         parser.add_argument("--seeds", type=int, metavar="N", help="seeds per configuration (default: 10)")
@@ -67,7 +66,7 @@ class Command(TerminalCommand):
             if result.url:
                 self.say(f"The experiment on the server: {result.url}")
             if path:
-                _save(result, path)
+                result.save(path)
                 self.say(f"Saved the results as {path}.")
         if options["open"]:
             show(self, result.html, "experiment")
@@ -79,7 +78,10 @@ class Command(TerminalCommand):
         from simulator.terminal.lanes import axis_of
 
         values, (jobs, server, token) = varied(self.options), workers(self.options)
-        scenario, _plain = read_scenario(name, self.options)
+        changes = texts(self.options, "pairs")
+        if warm_up_s is not None and any(pair.startswith("duration_s=") for pair in changes):
+            changes.insert(0, f"warm_up_s={warm_up_s}")  # the scenario's own warm-up may be longer than the new duration
+        scenario, _plain = read_scenario(name, {**self.options, "pairs": changes})
         if not scenario.document.facts.has_experiments:
             raise CommandError(f"The system {scenario.system} has no experiments. Use compare for single runs, or hunt for many seeds.")
         axes = dict(axis_of(scenario.document, key, typed) for key, typed in values.items())
@@ -110,16 +112,6 @@ class Command(TerminalCommand):
                 *self.flags("vary", "seeds", "warm_up", *INPUT_OPTIONS, "systems", "jobs", "server"), *first_seed]
         if not self.options["open"]:
             yield "See the charts and the report in the browser:", command_line([*same, "--open"])
-
-
-def _save(result: "Experiment", path: Path) -> None:
-    from simulator.web.spreadsheet import cell
-
-    if path.suffix.lower() != ".csv":
-        result.save(path)
-        return
-    with path.open("w", encoding="utf-8", newline="") as file:
-        csv.writer(file).writerows(map(cell, row) for row in [result.cells.columns, *(row.values() for row in result.cells)])
 
 
 def _in_flags(error: "DistvizError", document: "ScenarioDocument", values: dict[str, list[str]]) -> str:
