@@ -1,12 +1,10 @@
 """The command `distviz`, which is also `python -m distviz`: `run` starts everything, all others are those of manage.py."""
 
-import argparse
 import os
 import sys
-from difflib import get_close_matches
 
 from distviz import places
-from distviz.commands import execute
+from distviz.commands import execute, quiet_interrupt
 from distviz.version import asks_for_version, version
 
 COMMANDS = {
@@ -31,6 +29,7 @@ COMMANDS = {
 }
 
 
+@quiet_interrupt()
 def main(arguments: list[str] | None = None) -> None:
     """Dispatch the command line."""
     words = sys.argv[1:] if arguments is None else arguments
@@ -48,6 +47,8 @@ def main(arguments: list[str] | None = None) -> None:
 
 def _reject_misspelling(name: str) -> None:
     """Exit as Django does for a misspelt command, if `run` was meant. Django suggests all other commands, but does not know this one."""
+    from difflib import get_close_matches
+
     if get_close_matches(name, [*COMMANDS, "runserver"], 1) == ["run"]:
         sys.exit(f"Unknown command: {name!r}. Did you mean run?\nType 'distviz help' for usage.")
 
@@ -58,6 +59,8 @@ def _overview() -> str:
 
 
 def _run(words: list[str]) -> int:
+    import argparse
+
     parser = argparse.ArgumentParser(prog="distviz run", description="Start all services for one user on this machine. Ctrl-C stops them.")
     parser.add_argument("--port", help="port on 127.0.0.1 (default: 8000)")
     parser.add_argument("--data", metavar="DIR", help="folder for the database and other data")

@@ -3,6 +3,8 @@
 import gc
 import os
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from importlib import import_module
 from importlib.util import find_spec
 from types import ModuleType
@@ -14,7 +16,24 @@ APPS = ("simulator.terminal", "simulator.runs")
 GC_THRESHOLD = 50_000
 """New objects between garbage collections. Imports create many objects and almost no garbage."""
 
+INTERRUPTED = 130
 
+
+@contextmanager
+def quiet_interrupt() -> Iterator[None]:
+    """Exit without a traceback on Ctrl-C, also if Python or an import has wrapped it in another exception."""
+    try:
+        yield
+    except (KeyboardInterrupt, Exception) as error:
+        cause: BaseException | None = error
+        while cause is not None and not isinstance(cause, KeyboardInterrupt):
+            cause = cause.__context__
+        if cause is None:
+            raise
+        sys.exit(INTERRUPTED)
+
+
+@quiet_interrupt()
 def execute(argv: list[str]) -> None:
     """Like Django's `execute_from_command_line`."""
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "distviz.settings")

@@ -46,4 +46,7 @@ def user_errors() -> Iterator[None]:
 
 def _for_python(message: str) -> str:
     """The command line and the browser share these checks, so their messages name flags and uploads."""
+    message = re.sub(r"(?<=for example with )warm_up_s=(\S+)\.$", r'options={"warm_up_s": \1}.', message)
+    if " is neither built in nor loaded: " in message:
+        message += " If it is a custom system, load its folder with load_systems()."
     return _FLAG.sub(lambda found: _ARGUMENTS[found[1]], message).replace(". Upload ", ". Use ")

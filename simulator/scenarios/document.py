@@ -134,9 +134,13 @@ def parse(raw: dict | str | bytes) -> ScenarioDocument:
     """
     document = checked(ScenarioDocument, loaded(raw))
     if find_system(document.system) is None:
-        raise Mistake("system", wrong_choice("system", document.system, registered()))
+        raise Mistake("system", Phrase(N_("The system {name} is neither built in nor loaded: {said}"), name=document.system,
+                                       said=wrong_choice("system", document.system, registered())))
     if document.warm_up_ns >= document.duration_ns:
-        raise Mistake("warm_up_s", N_("warm_up_s must be shorter than duration_s."))
+        sentence = N_("warm_up_s must be shorter than duration_s: the scenario's warm-up is {warm_up} s and its duration is {duration} s. "
+                      "Shorten the warm-up, for example with warm_up_s={shorter}.")
+        raise Mistake("warm_up_s", Phrase(sentence, warm_up=f"{document.warm_up_s:.12g}", duration=f"{document.duration_s:.12g}",
+                                          shorter=f"{document.duration_s / 5:.6g}"))
     if document.objective is not None and document.facts.kernel != "traffic" and document.facts.replicate is None:
         raise Mistake("objective", Phrase(N_("objective must be omitted: {system} has no request load to measure against an SLO."), system=document.system))
     made = _configured(document, document.config)

@@ -75,6 +75,7 @@ class TerminalCommand(BaseCommand):
         try:
             return super().execute(*args, **self.options)
         except CommandError as error:
+            error.args = (_with_fix(str(error)),)
             screen = Screen.of(self.stderr)
             if screen.is_terminal:
                 error.args = ("\n".join(map(screen.safe, self._shortened(str(error)).split("\n"))),)
@@ -113,6 +114,13 @@ class TerminalCommand(BaseCommand):
 class _HelpFormatter(DjangoHelpFormatter):
     def _fill_text(self, text: str, width: int, indent: str) -> str:
         return text if "\n" in text else super()._fill_text(text, width, indent)
+
+
+def _with_fix(message: str) -> str:
+    """Add the command line's remedy to the errors of a scenario, which REST and Python share."""
+    if " is neither built in nor loaded: " in message and "--systems" not in message:
+        return f"{message} If it is a custom system, load its folder with --systems DIR."
+    return message.replace("for example with warm_up_s=", "for example with --set warm_up_s=")
 
 
 def command_line(words: Iterable[str]) -> str:

@@ -39,7 +39,7 @@ class Command(BaseCommand):
     def add_arguments(self, parser):
         """See --help."""
         parser.add_argument("scenario", nargs="?", metavar="SCENARIO", help=(
-            "a scenario's JSON file, an exported run, - for standard input, or the key of a built-in scenario; "
+            "a scenario's JSON file, an exported run, - for standard input, or the key of a scenario or system; "
             "optional with --recording, --proxy-config or --preset"))
         parser.add_argument("--seed", type=int, help="override the scenario's seed")
         parser.add_argument("--set", action="append", default=[], metavar="KEY=VALUE", dest="pairs", help=(

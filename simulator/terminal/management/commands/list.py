@@ -16,6 +16,7 @@ from simulator.terminal.command import TerminalCommand, command_line
 from simulator.terminal.fields import Fields
 
 KINDS = ("scenarios", "systems", "strategies", "bugs", "invariants", "options")
+SINGULARS = dict(zip(("scenario", "system", "strategy", "bug", "invariant", "option"), KINDS, strict=True))
 Row = dict[str, object]
 
 
@@ -52,7 +53,7 @@ exit codes:
     def handle(self, *args: object, what: str | None = None, systems: Path | None = None, **options: object) -> None:
         """Print the entries that match."""
         use_systems(systems, self.stderr)
-        words = texts(options, "words")
+        words, what = texts(options, "words"), SINGULARS.get(what or "", what)
         kind, words = (what, words) if what in KINDS else ("scenarios", [what, *words] if what else words)
         if options["pairs"] and kind != "options":
             raise CommandError("--set applies only to `list options`.")
