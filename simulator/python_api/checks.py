@@ -149,10 +149,11 @@ def _texts(history: HistorySource) -> list[files.Text]:
     if isinstance(history, str | os.PathLike):
         path = Path(history).expanduser()
         return files.of_folder(path) if path.is_dir() else files.texts(path.read_bytes(), MAX_ARCHIVE_BYTES)
-    if "pandas" in sys.modules and isinstance(history, sys.modules["pandas"].DataFrame):
-        history = history.to_dict("records")
     entries: Sequence[Mapping[str, object]] | None
-    entries = _operations(history) if isinstance(history, Run) else list(history) if isinstance(history, Iterable) else None
+    if "pandas" in sys.modules and isinstance(history, sys.modules["pandas"].DataFrame):
+        entries = history.to_dict("records")
+    else:
+        entries = _operations(history) if isinstance(history, Run) else list(history) if isinstance(history, Iterable) else None
     if entries is None or not all(isinstance(entry, Mapping) for entry in entries):
         raise DistvizError("history must be a Run, a path, or a list of dictionaries with type, process, f and value.", "history")
     return [files.Text("", "\n".join(as_json(_without_nan(entry), "history") for entry in entries))]
