@@ -7,11 +7,11 @@ from math import prod
 from django.core.management.base import CommandError
 
 from simulator.python_api.experiment_axes import expanded_axis
+from simulator.python_api.comparisons import CURRENT, named_lane
 from simulator.scenarios.document import ScenarioDocument
 from simulator.terminal.arguments import split_commas, value_of
 
 MAX_LANES = 4
-CURRENT = "current"
 Options = dict[str, object]
 
 
@@ -49,10 +49,8 @@ def axis_of(document: ScenarioDocument, key: str, typed: Sequence[str]) -> tuple
 
 def _named(document: ScenarioDocument, word: str) -> Options:
     """KEY=VALUE,KEY=VALUE, or the name of a strategy or, in a system without strategies, of a planted bug."""
-    if word == CURRENT:
-        return {}
     if "=" not in word:
-        return {"strategy.name" if document.system == "load_balancer" else "faulty": word}
+        return named_lane(document, word)
     pairs = [pair.partition("=") for pair in split_commas(word)]
     if not all(key and equals for key, equals, _text in pairs):
         raise CommandError(f"A lane is a name or KEY=VALUE,KEY=VALUE, not {word}. For several values of one option, use --vary {word}.")

@@ -98,6 +98,7 @@ def test_a_handlers_exception_is_short_on_a_terminal_and_can_be_repeated(systems
     with pytest.raises(ZeroDivisionError):
         message(*words, "--traceback")
     [replay] = suggested(message(*words, "--output", tmp_path_factory.mktemp("saved") / "error.json"))
+    assert message(*replay).startswith(f"token_ring.py, line {line}: ZeroDivisionError")
     with pytest.raises(ZeroDivisionError) as replayed:
         as_json(*replay)
     assert replay[0] == "simulate" and replayed.value.__notes__ == in_pipe.value.__notes__

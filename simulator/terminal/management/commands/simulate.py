@@ -4,6 +4,9 @@ from argparse import ArgumentParser
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
+from django.core.management.base import CommandError
+
+from simulator.runs import Mistake
 from simulator.runs.management.commands import simulate
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import INPUT_OPTIONS, TerminalCommand, command_line
@@ -36,6 +39,14 @@ class Command(TerminalCommand, simulate.Command):
     def _output(self, as_json: bool, **given: object) -> str:
         try:
             return super()._output(as_json, **given)
+        except (Mistake, CommandError, OSError):
+            raise  # the base command reports these in one sentence
+        except Exception as error:
+            from simulator.terminal.custom_traceback import custom_traceback
+
+            if self.stderr.isatty() and not self.options.get("traceback") and (lines := custom_traceback(error)):
+                raise CommandError("\n".join([*lines, "Add --traceback for all frames."])) from None
+            raise
         finally:
             self.progress.close()
 
