@@ -6,8 +6,8 @@ from math import prod
 
 from django.core.management.base import CommandError
 
-from simulator.python_api.experiment_axes import expanded_axis
 from simulator.python_api.comparisons import CURRENT, named_lane
+from simulator.python_api.experiment_axes import expanded_axis
 from simulator.scenarios.document import ScenarioDocument
 from simulator.terminal.arguments import split_commas, value_of
 

@@ -77,6 +77,8 @@ class Command(BaseCommand):
                 output = self._output(json, scenario=scenario, seed=seed, pairs=pairs, recording=recording, mapping=mapping, today=today,
                                       workers=workers, today_strategy=today_strategy, proxy_config=proxy_config, upstream=upstream,
                                       preset=preset, objective=objective, servers=servers)
+        except CommandError:
+            raise
         except Mistake as mistake:
             raise CommandError(f"{mistake.sentence} {ANSWERS.get(mistake.field, '')}".strip()) from None
         except NodeError as error:
