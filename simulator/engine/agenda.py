@@ -1,5 +1,7 @@
 """What lies in the heap beside messages: the starts of nodes, and what the engine itself does later."""
 
+from heapq import heappush
+
 from simulator.engine.actor import snake
 
 BIRTH = ("", None)
@@ -7,7 +9,12 @@ BIRTH = ("", None)
 
 
 class Interrupted(Exception):
-    """Cluster.run has stopped between two events because `Cluster.interrupt` was called. It can be called again to continue."""
+    """Cluster.run has stopped between two events because `interrupt` was called. It can be called again to continue."""
+
+
+def interrupt(cluster) -> None:
+    """Have `cluster.run` raise Interrupted before the next event."""
+    heappush(cluster.heap, (cluster.now_ns, -1, Later(None), None, None))
 
 
 def starting(world) -> list[str]:

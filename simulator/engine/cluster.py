@@ -294,10 +294,6 @@ class Cluster(Ledger):
         event = self.row(at_ns, OUTSIDE, OUTSIDE, 0, ENGINE)
         heappush(self.heap, (at_ns, event, Later(run), None, None))
 
-    def interrupt(self) -> None:
-        """Have `run` raise Interrupted before the next event."""
-        heappush(self.heap, (self.now_ns, -1, Later(None), None, None))
-
     def note(self, node: Node, template: str, values: dict) -> None:
         """See Node.note."""
         self.telling.note(self, node, template, values)

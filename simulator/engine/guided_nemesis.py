@@ -11,6 +11,7 @@ from typing import NamedTuple, Protocol
 
 from simulator.engine.action import Action
 from simulator.engine.actor import Node
+from simulator.engine.agenda import interrupt
 from simulator.engine.chance import dice
 from simulator.engine.clock import MS, S
 from simulator.engine.cluster import Cluster
@@ -140,7 +141,7 @@ class GuidedNemesis(Nemesis):
             observer.stop()
             return
         self._aim = Aim(cluster.now_ns, reason, node.id, observer.peers(node))
-        cluster.interrupt()
+        interrupt(cluster)
 
     def _follow(self, cluster: Cluster, aim: Aim) -> None:
         assert self._observer
