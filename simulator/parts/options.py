@@ -151,7 +151,7 @@ class NemesisOptions(Option, title=N_("Nemesis")):
                  "Automatic is guided in a hunt and uniform otherwise."))
     vary: tuple[Literal["rate", "duration"], ...] = quantity(
         (), N_("Varied by seed"), only_set=True, max_length=2,
-        about=N_("The settings that the guided strategy draws anew for each seed. A hunt fills in those that are not set."))
+        about=N_("The settings that the guided strategy draws separately for each seed. A hunt fills in those that are not set."))
 
 
 class ActorConfig(Option):

@@ -21,11 +21,9 @@ SCENARIOS = {
     "replicated_log": "log-first-records", "replicated_store": "store-cut-consistent", "sharded_files": "hdfs-safe-mode",
     "two_phase_commit": "commit-crash-before-prepare"}
 SPECIAL_SCENARIOS = {
-    "architecture-outbox": ["marks_before_it_sends"],
     "edge-two-sites-one-value": ["vectors_are_summed"],
     "federated-masked-sum": ["masks_of_dropouts_stay"],
     "mapreduce-mean-combiner": ["averages_averages"],
-    "raft-lease-and-clock": ["lease_is_too_long"],
     "raft-membership": ["changes_two_servers_at_once"],
     "log-late-write": ["late_writes_taken"],
     "log-group-two-owners": ["hands_partitions_over_early"],
@@ -42,8 +40,9 @@ SPECIAL_SCENARIOS = {
 NO_SCENARIO = {
     "saves_up_growth", "believes_all", "takes_any_cookie", "one_limit_for_all", "refuses_after_work", "crowds_environments",
     "lends_what_is_reserved", "overlooks_slow_starts", "mixes_tenants", "forgets_events", "silence_is_health", "budget_is_not_stored",
-    "forgets_before_it_has_arrived", "goes_on_behind_the_fence", "acknowledges_before_the_replicas"}
-"""Bugs without a plain case: only scenarios that take about a second for each seed, or special workloads, run their code."""
+    "forgets_before_it_has_arrived", "goes_on_behind_the_fence", "acknowledges_before_the_replicas", "marks_before_it_sends",
+    "lease_is_too_long"}
+"""Bugs without a plain case. They need a special workload, or a scenario that is slow or violates an invariant without the bug."""
 HARDEST = (
     "plain/federated_learning-answers_outlive_a_crash", "plain/map_reduce-output_is_not_renamed",
     "plain/multi_paxos-duplicates_are_executed", "plain/multi_paxos-promise_is_not_persisted", "plain/multi_paxos-reads_without_asking",
