@@ -140,7 +140,8 @@ class Protocol:
         if self.facts.check_nodes or not self.keep:
             return False
         self.recording.pass_over()
-        self.cluster.telling.display.wanted = not to_the_end
+        if to_the_end:
+            self.recording.close()
         return True
 
     def tables(self, wanted: bool = True) -> dict:

@@ -133,18 +133,27 @@ class Recording:
         if self._cluster.next_event - self._first > BURST or self._cluster.now_ns == self._cut.duration_ns:
             self._let_go()
 
+    def close(self) -> None:
+        """After `pass_over`: no tables will be taken any more, so nothing is kept for them."""
+        cluster = self._cluster
+        cluster.ends = cluster.came = None
+        cluster.telling.display.wanted = False
+
     def _let_go(self) -> None:
         """Hash what has happened so far, and forget it."""
         cluster = self._cluster
         cluster.settle()
         cluster.telling.trace.take()
         cluster.telling.display.skip()
+        cluster.telling.values = []
+        if cluster.ends is None:  # closed
+            self._first = cluster.next_event
+            return cluster.forget(cluster.telling.hashed)
         fates = cluster.rows[(self._first - cluster.base) * SIZE + FATE::SIZE]
         rows, offset = cluster.rows, FATE - cluster.base * SIZE
         self._carried = [number for number in self._carried if rows[number * SIZE + offset] in (IN_FLIGHT, WAITING)] + [
             self._first + found.start() for found in UNSETTLED.finditer(fates)]
         self._first = cluster.next_event
-        cluster.telling.values = []
         self._forget_ends()
         cluster.forget(min(self._carried[0] if self._carried else self._first, cluster.telling.hashed))
 

@@ -111,7 +111,7 @@ def one_command_a_slot(world):
 @always(N_("No broken promises: a server never votes in a ballot lower than one it has promised."), watch=("promises", "accepted"))
 def promise_kept(world):
     """P1a of Lamport 2001. A promise counts from when the one that asked for it has it."""
-    node, past = world.node, _history(world)
+    node, past = world.node, world.ghost.get("history") or _history(world)
     if not isinstance(node, Server):
         return None
     kept, known, fresh = past.promised, past.voted, []

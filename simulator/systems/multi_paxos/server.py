@@ -18,7 +18,7 @@ from simulator.systems.multi_paxos.messages import (
 def placed(slots: dict[int, object], slot: int, value) -> dict[int, object]:
     """`slots` with `value` at `slot`, in the order of the slots."""
     more = {**slots, slot: value}
-    in_order = slot in slots or not slots or slot > next(reversed(slots))
+    in_order = not slots or slot in slots or slot > next(reversed(slots))
     return more if in_order else dict(sorted(more.items()))
 
 
@@ -174,7 +174,7 @@ class Server(Replica, Acceptor):
 
     role = "server"
     durable = ("number", "promised", *Replica.kept)
-    __slots__ = ("_others", "_overdue", "_quorum", "_since")  # no property watches these, so they need not be compared after each event
+    __slots__ = ("_election_ms", "_others", "_overdue", "_quorum", "_since")  # no property watches these, so they are not compared
 
     def begin(self):
         """It follows, and knows of no leader."""
@@ -186,6 +186,7 @@ class Server(Replica, Acceptor):
         self._since = {}
         self._others = [server for server in self.roster["server"] if server != self.id]
         self._quorum = quorum(self.options)
+        self._election_ms = self.options.election_minimum_ms, self.options.election_maximum_ms - self.options.election_minimum_ms
 
     def on_start(self):
         """A leader may be there already."""
@@ -193,8 +194,8 @@ class Server(Replica, Acceptor):
 
     def wait_for_leader(self):
         """Hearing of none until then, it wants to lead."""
-        least, most = self.options.election_minimum_ms, self.options.election_maximum_ms
-        self.set_timer("election", int((least + (most - least) * self.uniform()) * MS))
+        least, span = self._election_ms
+        self.set_timer("election", int((least + span * self.uniform()) * MS))
 
     def follow(self, leader: str | None):
         """Somebody else leads, or tries to."""

@@ -14,7 +14,10 @@ def chosen(world) -> dict[str, Ballot]:
     """Every value that a quorum of acceptors has ever accepted under one number, with that number."""
     ghost = world.ghost
     proposal = world.node.disk.holds.get("accepted")
-    votes, found = ghost.setdefault("votes", {}), ghost.setdefault("chosen", {})
+    if "votes" not in ghost:
+        ghost.setdefault("chosen", {})
+        ghost["votes"] = {}
+    votes, found = ghost["votes"], ghost["chosen"]
     if proposal is not None and world.node.id not in votes.get(proposal, ()):
         votes[proposal] = (*votes.get(proposal, ()), world.node.id)
         if len(votes[proposal]) >= accept_quorum(world.options):
@@ -57,7 +60,9 @@ def learning(world):
 @always(N_("No broken promises: an acceptor never accepts a ballot lower than one it has promised."), watch=("promises", "accepted"))
 def promise_kept(world):
     """P1a (section 2.2). A promise counts from when a proposer has it."""
-    node, kept, known = world.node, world.ghost.setdefault("promised", {}), world.ghost.setdefault("known", set())
+    if "promised" not in world.ghost:
+        world.ghost.update(promised={}, known=set())
+    node, kept, known = world.node, world.ghost["promised"], world.ghost["known"]
     for acceptor in getattr(node, "promises", ()):
         if acceptor not in kept or kept[acceptor] < node.ballot:
             kept[acceptor] = node.ballot

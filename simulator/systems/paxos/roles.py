@@ -9,7 +9,7 @@ from simulator.engine.action import ActionRefused
 from simulator.engine.actor import Node
 from simulator.engine.clock import MS, ns_from_ms
 from simulator.engine.words import N_
-from simulator.parts.ballot import Ballot, lower
+from simulator.parts.ballot import Ballot
 from simulator.parts.run_totals import run_totals
 from simulator.systems.paxos.config import accept_quorum, promise_quorum
 
@@ -79,12 +79,14 @@ class Chosen(NamedTuple):
 
 
 class Participant(Node):
-    """What all roles share: whom to talk to."""
+    """What all roles share: whom to talk to. acceptors: all that vote. promises_wanted: how many of them make a quorum in phase 1."""
 
-    @property
-    def acceptors(self) -> tuple[str, ...]:
-        """All that vote."""
-        return self.roster.get("acceptor") or self.roster["server"]
+    __slots__ = ("acceptors", "promises_wanted")
+
+    def begin(self):
+        """Who votes never changes."""
+        self.acceptors = self.roster.get("acceptor") or self.roster["server"]
+        self.promises_wanted = promise_quorum(self.options)
 
     @property
     def audience(self) -> tuple[str, ...]:
@@ -125,7 +127,7 @@ class Acceptor(Participant):
 
     def on_accept(self, m: Accept, src: str):
         """Phase 2b: accept, unless it has responded to a prepare request with a greater number."""
-        if lower(m.ballot, self.promised) and not self.lacks("accepts_below_promise"):
+        if self.promised is not None and m.ballot < self.promised and not self.lacks("accepts_below_promise"):
             return self.send(src, Preempted(m.ballot, self.promised))
         self.promised = m.ballot
         self.accepted = Proposal(m.ballot, m.value)
@@ -248,7 +250,7 @@ class Proposer(Learner):
 
     def wait_ns(self) -> int:
         """How long until the next try: always the same, or more by chance."""
-        backoff = self.options.backoff_ms * 2 ** min(self.tries - 1, DOUBLINGS)
+        backoff = self.options.backoff_ms and self.options.backoff_ms * 2 ** min(self.tries - 1, DOUBLINGS)
         return int((self.options.retry_ms + (backoff * self.uniform() if backoff else 0)) * MS)
 
     def on_promise(self, m: Promise, src: str):
@@ -256,7 +258,7 @@ class Proposer(Learner):
         if m.ballot != self.ballot or self.phase != "preparing":
             return
         self.promises = {**self.promises, src: m.accepted}
-        if not self.is_quorum(len(self.promises), promise_quorum(self.options)):
+        if not self.is_quorum(len(self.promises), self.promises_wanted):
             return
         self.reach("promised")
         self.value = self.pick()
