@@ -129,6 +129,13 @@ def test_each_planted_bug_is_found(name):
     assert any(search(hunted(case.scenario(case.bug, seed)), [seed])["violations"] for seed in range(1, 401))
 
 
+@pytest.mark.parametrize(("setup", "seed"), [
+    ("late_writes_taken", 758003), ("late_writes_taken", 758009), ("late_writes_taken", 758014), ("sequences_forgotten", 759005)])
+def test_a_deposed_partition_leader_raises_no_alarm(setup, seed):
+    """In these seeds it appends a late transactional write, or its high watermark is ahead of the new leader's."""
+    assert search(hunted(setups()[f"replicated_log-{setup}"].scenario("none", seed)), [seed])["properties"] == {}
+
+
 @pytest.mark.parametrize("key", sorted({scenario_key(setup) for setup in setups().values()}))
 def test_a_correct_protocol_raises_no_alarm(key):
     assert search(with_bug(key, "none"), range(1, 4))["properties"] == {}

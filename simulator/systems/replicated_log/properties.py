@@ -168,7 +168,8 @@ def transactions_end(world: World[Config]) -> Breach | None:
         if coordinator is None or known is None or id in coordinator.writing:
             continue
         unmarked = known.partitions if known.state == ONGOING else coordinator.pending_markers.get(id, ())
-        if replica.partition not in unmarked:
+        # A deposed leader that does not know it yet may append too, but that record is never committed.
+        if replica.partition not in unmarked and leader_replica(world, replica.partition) is replica:
             return Breach(N_("{node} appended {batch} to {partition} after its transaction had ended, leaving a hanging transaction."),
                           node=node.id, batch=batch_name(batch), partition=replica.partition)
     return None
