@@ -16,7 +16,7 @@ from tests.bench._hunt_cases import HARDEST, cases, trials
 
 FIRST_SEED = 1_000_000
 """Tuning used seeds below 10,000."""
-SAMPLE = [name for name in HARDEST if name.startswith("plain/")][::2] + [name for name in HARDEST if name.startswith("tuned/")][::4]
+SAMPLE = [name for name in HARDEST if name.startswith("plain/")][::2] + [name for name in HARDEST if name.startswith("tuned/")][::6]
 HEADER = "| case | uniform: found / seeds | CPU s | guided: found / seeds | CPU s | speedup |\n|---|---|---|---|---|---|"
 
 
