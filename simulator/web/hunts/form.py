@@ -8,7 +8,7 @@ FORM: {"seeds", "first_seed" (as typed), "models": [{"key", "title", "chosen"}],
 
 from django.utils.translation import gettext as _
 
-from simulator.scenarios.hunts.strategy import SETTINGS
+from simulator.runs.systems import SETTINGS
 from simulator.web.sheet import bounds, resolved
 from simulator.web.words import after_number
 
