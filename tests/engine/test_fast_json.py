@@ -42,7 +42,7 @@ def change(value: object) -> tuple:
     return 5, "server-0", "field", 0, value, 9
 
 
-@pytest.mark.parametrize("value", VALUES, ids=ascii)
+@pytest.mark.parametrize("value", VALUES, ids=range(len(VALUES)))
 def test_a_value_is_encoded_as_by_json(value):
     rows = [change(Pair(1, 2)), change(value), change({3: 4})]
     assert fast_lines(rows) == lines(rows)
