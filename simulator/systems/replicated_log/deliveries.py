@@ -49,7 +49,7 @@ def stored_twice(world: Cluster[Config]) -> int:
     """The number of duplicate records in the partitions, excluding aborted ones."""
     found = 0
     for replica in _replicas(world):
-        copies = Counter([name for batch in _ever_held(world, replica) if not is_aborted(replica.ended, batch)
+        copies = Counter([name for batch in _ever_held(world, replica) if not (replica.ended and is_aborted(replica.ended, batch))
                           for name in original_names(batch)])
         found += sum([(count - 1) * _size(name) for name, count in copies.items() if count > 1])
     return found

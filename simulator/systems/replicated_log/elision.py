@@ -13,8 +13,9 @@ These modules stand in for messages, so they access both nodes of an exchange.
 from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.actor import Node
+from simulator.engine.agenda import BIRTH
 from simulator.engine.clock import ns_from_ms
-from simulator.engine.heartbeat_elision import is_punctual, is_reliable, is_responsive, put_in_flight, round_trip
+from simulator.engine.heartbeat_elision import is_reliable, put_in_flight, round_trip
 from simulator.parts.options import ConstantDelay, Delay, ExponentialDelay, UniformDelay
 from simulator.systems.replicated_log.config import Config
 
@@ -76,10 +77,13 @@ def can_suspend(node: "BrokerState | Client | ControllerState", peer: str) -> bo
     other = cluster.nodes[peer]
     if node.delays is None or cluster.armed or cluster.worked:  # `worked`: a backlog outlasts the slowness that caused it
         return False
-    if not (is_responsive(other) and is_punctual(node) and is_punctual(other)):
+    # is_responsive, is_punctual and is_reliable, written out: this runs twice for every fetch.
+    if other.engine_state != "up" or BIRTH in other.timers:
+        return False
+    if node.drift_ppm or node.handling_ns or node.held_ns or other.drift_ppm or other.handling_ns or other.held_ns:
         return False
     out, back = round_trip(node, peer)
-    return is_reliable(out) and is_reliable(back) and not (out.duplicate or back.duplicate)
+    return not (out.cut or out.loss or out.extra_ns or out.duplicate or back.cut or back.loss or back.extra_ns or back.duplicate)
 
 
 def restore_in_flight(sender: Node, receiver: Node, m: tuple[object, ...], arrives_ns: int) -> None:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, TypeVar, cast
 
 from simulator.engine.actor import Node
 from simulator.systems.replicated_log.elision import BACK_OFF_NS, can_suspend
-from simulator.systems.replicated_log.messages import Fetch, FetchPosition
+from simulator.systems.replicated_log.messages import Fetch, FetchPosition, FetchResponse
 
 if TYPE_CHECKING:
     from simulator.systems.replicated_log.broker.node import Broker
@@ -44,23 +44,37 @@ class Fetcher:
 
 def send_fetch(node: Reader, fetcher: Fetcher, position_of: Callable[[Reader, str], FetchPosition], follower: bool, wait_ns: int) -> None:
     """Send a fetch. It replaces any fetch that is still parked at the leader."""
-    resume(node, fetcher)
-    cancel_timeout(node, fetcher)
-    names = fetcher.partitions if fetcher.full else fetcher.changed
-    wanted = tuple([position_of(node, name) for name in names if name not in fetcher.delayed])
+    if fetcher.suspended:
+        resume(node, fetcher)
+    if fetcher.timer_set:
+        cancel_timeout(node, fetcher)
+    wanted = []
+    for name in fetcher.partitions if fetcher.full else fetcher.changed:
+        if name not in fetcher.delayed:
+            wanted.append(position_of(node, name))
     after = fetcher.number
     cluster = node.cluster
     fetcher.number, fetcher.sent_ns, fetcher.in_flight = cluster.event if cluster.event > after else after + 1, cluster.now_ns, True
-    node.send(fetcher.leader, Fetch(fetcher.number, after, follower, fetcher.full, wanted))
+    node.send(fetcher.leader, tuple.__new__(Fetch, (fetcher.number, after, follower, fetcher.full, tuple(wanted))))
     fetcher.full, fetcher.changed = False, {}
     if not fetcher.timer_set and (fetcher.delayed or not can_suspend(node, fetcher.leader)):
         set_timeout(node, fetcher, wait_ns)
 
 
+def on_response(node: Node, fetcher: Fetcher, m: FetchResponse) -> None:
+    """End the fetch in flight. If the leader does not know the session, the next fetch is a full one."""
+    if fetcher.suspended:
+        resume(node, fetcher)
+    if fetcher.timer_set:
+        cancel_timeout(node, fetcher)
+    fetcher.in_flight, fetcher.full = False, fetcher.full or not m.known
+
+
 def set_timeout(node: Node, fetcher: Fetcher, wait_ns: int) -> None:
     """Set the `patience` timer for the time at which the response is overdue."""
     fetcher.timer_set = True
-    node.set_timer("patience", max(0, fetcher.sent_ns + wait_ns + BACK_OFF_NS - node.cluster.now_ns), fetcher.leader)
+    left_ns = fetcher.sent_ns + wait_ns + BACK_OFF_NS - node.cluster.now_ns
+    node.set_timer("patience", left_ns if left_ns > 0 else 0, fetcher.leader)
 
 
 def cancel_timeout(node: Node, fetcher: Fetcher) -> None:

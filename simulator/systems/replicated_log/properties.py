@@ -134,7 +134,7 @@ def _lacks(replica: Replica, history: History, partition: str) -> str:
 @always(N_("Idempotence: an idempotent producer's batches are stored once and in order."), watch=("logs",))
 def stored_once(world: World[Config]) -> Breach | None:
     node, producers = node_as(world, BrokerState), world.options.producers
-    if not producers.sequenced or producers.transaction_ms is not None or node.last_append[0] != node.cluster.event:
+    if node.last_append[0] != node.cluster.event or not producers.sequenced or producers.transaction_ms is not None:
         return None
     for replica, batch in node.last_append[1]:
         nth = index_of(replica.log, batch.base)
@@ -152,7 +152,7 @@ def stored_once(world: World[Config]) -> Breach | None:
 @always(N_("No hanging transactions: no record is appended after its transaction has ended."), watch=("logs",))
 def transactions_end(world: World[Config]) -> Breach | None:
     node = node_as(world, BrokerState)
-    if world.options.producers.transaction_ms is None or node.last_append[0] != node.cluster.event:
+    if node.last_append[0] != node.cluster.event or world.options.producers.transaction_ms is None:
         return None
     for replica, batch in node.last_append[1]:
         if batch.kind != TRANSACTIONAL:

@@ -65,6 +65,12 @@ def with_offset(batch: Batch, base: int, epoch: int) -> Batch:
     return tuple.__new__(Batch, (base, epoch, *batch[2:]))  # half the time of the constructor
 
 
+def with_sequence(batch: Batch, producer: int, epoch: int, sequence: int, kind: str) -> Batch:
+    """The batch with the producer ID, producer epoch, sequence and kind that it gets when it is first sent."""
+    return tuple.__new__(Batch, (batch.base, batch.epoch, batch.records, producer, epoch, sequence, batch.writer, batch.first,
+                                 batch.time_ns, kind, batch.value, batch.kept))
+
+
 def batch_name(batch: Batch) -> str:
     """The batch's name in histories: its producer and its record numbers, such as 0.17-26."""
     return _name(batch.writer, batch.first, batch.records)
@@ -109,8 +115,10 @@ def index_of(log: Log, offset: int) -> int:
     """The index of the first batch with a record at or after `offset`; len(log) if there is none."""
     items, start = log.items, log.start
     place = start + log.size - 1
-    if place >= start and items[place].base > offset:  # most readers are at the last batch
-        place = bisect_right(items, offset, start, place, key=_base) - 1
+    if place >= start and items[place].base > offset:  # most readers are at the last batch, or at the one before
+        place -= 1
+        if place >= start and items[place].base > offset:
+            place = bisect_right(items, offset, start, place, key=_base) - 1
     if place < start:
         return 0
     return place - start if offset < items[place].base + items[place].records else place - start + 1
@@ -118,15 +126,15 @@ def index_of(log: Log, offset: int) -> int:
 
 def read_range(log: Log, offset: int, until: int, most: int) -> tuple[Batch, ...]:
     """The batches from `offset` that end at or before `until`: up to `most` records, but at least one batch."""
-    found: list[Batch] = []
-    records = 0
-    for place in range(log.start + index_of(log, offset), log.start + log.size):
-        batch = log.items[place]
+    items, end, records = log.items, log.start + log.size, 0
+    place = first = log.start + index_of(log, offset)
+    while place < end:
+        batch = items[place]
         records += batch.records
-        if batch.base + batch.records > until or (found and records > most):
+        if batch.base + batch.records > until or (records > most and place > first):
             break
-        found.append(batch)
-    return tuple(found)
+        place += 1
+    return tuple(items[first:place])
 
 
 # The leader epoch cache (KIP-101)

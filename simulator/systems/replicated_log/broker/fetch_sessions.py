@@ -41,22 +41,19 @@ def complete_fetches(broker: BrokerState) -> None:
         ready, broker.ready_readers = broker.ready_readers, {}
         for reader in ready:
             respond(broker, broker.sessions[reader])
-    broker.publish()
+    if broker.changed:
+        broker.publish()
 
 
 # Fetch requests
 
 
-def open_session(broker: BrokerState, reader: str, follower: bool, full: bool) -> FetchSession | None:
-    """Return the reader's session, which a full fetch creates or resets. None for an incremental fetch without a session."""
+def open_session(broker: BrokerState, reader: str, follower: bool) -> FetchSession:
+    """Create or reset the reader's session for a full fetch."""
     session = broker.sessions.get(reader)
-    if session is None and full:
+    if session is None:
         session = broker.sessions[reader] = FetchSession(reader, follower)
-    if session is not None and full:
-        session.offsets = {}
-        session.ready = {}
-        session.new_watermarks = {}
-        session.overrides = {}
+    session.offsets, session.ready, session.new_watermarks, session.overrides = {}, {}, {}, {}
     return session
 
 
@@ -101,14 +98,15 @@ def _readable(broker: BrokerState, replica: Replica, session: FetchSession) -> i
 
 def respond(broker: BrokerState, session: FetchSession) -> None:
     """Respond to the session's fetch with every partition that has changed."""
-    names = {**session.ready, **session.new_watermarks}
-    found = tuple([session.overrides.pop(name) if name in session.overrides else _read(broker, session, name) for name in names])
+    found, overrides = [], session.overrides
+    for name in session.ready | session.new_watermarks:
+        found.append(overrides.pop(name) if name in overrides else _read(broker, session, name))
     session.ready, session.new_watermarks = {}, {}
     unpark(broker, session)
-    throttle_ms, quota = 0.0, broker.options.brokers.fetch_quota_kb_s
-    if quota is not None and not session.follower:
+    throttle_ms = 0.0
+    if not session.follower and (quota := broker.options.brokers.fetch_quota_kb_s) is not None:
         throttle_ms = throttle_time_ms(broker, session.reader, [batch.records for fetched in found for batch in fetched.batches], quota)
-    broker.send(session.reader, FetchResponse(session.number, True, found, throttle_ms))
+    broker.send(session.reader, tuple.__new__(FetchResponse, (session.number, True, tuple(found), throttle_ms)))
 
 
 def _read(broker: BrokerState, session: FetchSession, partition: str) -> PartitionData:
@@ -125,13 +123,12 @@ def _read(broker: BrokerState, session: FetchSession, partition: str) -> Partiti
     aborted: tuple[CompletedTxn, ...] = ()
     if batches and replica.ended and not session.follower and broker.options.consumers.isolation == "read_committed":
         aborted = tuple([txn for txn in replica.ended if txn.aborted and txn.last >= offset and txn.first < until])
-    return PartitionData(partition, "", replica.leadership.epoch, batches, replica.start, replica.high_watermark, None, aborted)
+    epoch = replica.leadership.epoch
+    return tuple.__new__(PartitionData, (partition, "", epoch, batches, replica.start, replica.high_watermark, None, aborted))
 
 
-def throttle_time_ms(broker: BrokerState, client: str, records: list[int], quota_kb_s: float | None) -> float:
+def throttle_time_ms(broker: BrokerState, client: str, records: list[int], quota_kb_s: float) -> float:
     """Charge the records to the client's quota and return its throttle time. A burst of one second's quota is free."""
-    if quota_kb_s is None:
-        return 0.0
     now = broker.cluster.now_ns
     size = sum(records) * broker.options.producers.record_bytes
     broker.quota_used_until[client] = max(now, broker.quota_used_until.get(client, 0)) + round(size / (quota_kb_s * 1000) * S)

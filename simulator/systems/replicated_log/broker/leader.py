@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from simulator.engine.clock import NEVER
 from simulator.systems.replicated_log.bootstrap import effective_min_isr
 from simulator.systems.replicated_log.broker.fetch_sessions import complete_fetches, mark_ready, notify_high_watermark
 from simulator.systems.replicated_log.broker.local_log import store
@@ -10,6 +11,8 @@ from simulator.systems.replicated_log.idle_controllers import resume_broker
 from simulator.systems.replicated_log.messages import NOT_LEADER, AlterPartition, AlterPartitionResponse
 from simulator.systems.replicated_log.metadata import Partition
 from simulator.systems.replicated_log.records import Batch, with_epoch, with_offset
+
+PLANTED_BUG = "acknowledges_before_the_isr"
 
 
 def become_leader(broker: BrokerState, replica: Replica, state: Partition) -> None:
@@ -60,8 +63,8 @@ def append(broker: BrokerState, replica: Replica, batch: Batch) -> int:
         if session is None or replica.partition not in session.offsets:
             continue
         mark_ready(broker, session, replica.partition)
-        if follower.end == base:  # it was fully caught up at its last fetch
-            follower.caught_up_ns = max(follower.caught_up_ns, session.last_fetch_ns)
+        if follower.end == base and session.last_fetch_ns > follower.caught_up_ns:  # it was fully caught up at its last fetch
+            follower.caught_up_ns = session.last_fetch_ns
     return base
 
 
@@ -71,7 +74,7 @@ def when_replicated(replica: Replica, offset: int, done: Callable[[str], None]) 
     if replica.high_watermark >= offset:
         done("")
         return
-    replica.leadership.waiting.append(DelayedAck(offset, done))
+    replica.leadership.waiting.append(tuple.__new__(DelayedAck, (offset, done)))
 
 
 def record_follower_fetch(broker: BrokerState, replica: Replica, number: int, offset: int) -> None:
@@ -100,12 +103,17 @@ def advance_high_watermark(broker: BrokerState, replica: Replica) -> None:
     leadership = replica.leadership
     assert leadership is not None, "only a leader knows the followers"
     if len(leadership.state.isr) >= leadership.min_isr:
-        mark = min([_end(broker, replica, other) for other in maximal_isr(broker, replica)])
+        mark = NEVER
+        for other in maximal_isr(broker, replica):
+            end = replica.end if other == broker.number else leadership.followers[other].end
+            if end < mark:
+                mark = end
         if mark > replica.high_watermark:
             replica.high_watermark = mark
             broker.changed[replica.partition] = None
             notify_high_watermark(broker, replica)
-    _complete_delayed_acks(broker, replica)
+    if leadership.waiting:
+        _complete_delayed_acks(broker, replica)
 
 
 def maximal_isr(broker: BrokerState, replica: Replica) -> tuple[int, ...]:
@@ -131,9 +139,9 @@ def _complete_delayed_acks(broker: BrokerState, replica: Replica) -> None:
     leadership = replica.leadership
     assert leadership is not None, "only a leader has delayed acknowledgements"
     reached = replica.high_watermark
-    if leadership.waiting and leadership.waiting[0].offset > reached and len(leadership.state.isr) >= leadership.min_isr:
+    if broker.options.faulty == PLANTED_BUG and leadership.waiting[0].offset > reached and len(leadership.state.isr) >= leadership.min_isr:
         enough = sorted([_end(broker, replica, other) for other in leadership.state.isr], reverse=True)[leadership.min_isr - 1]
-        if leadership.waiting[0].offset <= enough and broker.lacks("acknowledges_before_the_isr"):
+        if leadership.waiting[0].offset <= enough and broker.lacks(PLANTED_BUG):
             reached = enough
     while leadership.waiting and leadership.waiting[0].offset <= reached:
         leadership.waiting.popleft().done("")

@@ -36,7 +36,8 @@ def store(broker: BrokerState, replica: Replica, batches: Sequence[Batch]) -> No
 
 def _roll(broker: BrokerState, replica: Replica, batch: Batch) -> None:
     """Add the batch to the active segment, or roll a new segment if that one is full or too old."""
-    topics, size = broker.options.topics, batch.records * broker.options.producers.record_bytes
+    options = broker.options
+    topics, size = options.topics, batch.records * options.producers.record_bytes
     last = replica.segments[-1] if replica.segments else None
     if last is None or last.size + size > topics.segment_bytes or batch.time_ns - last.since_ns > topics.segment_ns:
         replica.segments.append(Segment(batch.base, batch.time_ns, batch.time_ns, size))
@@ -99,18 +100,19 @@ def check_sequence(previous: ProducerEntry | None, batch: Batch) -> tuple[str, i
     if batch.producer_epoch > previous.epoch:
         return ("" if batch.sequence == 0 else OUT_OF_ORDER), -1
     for first, until, base in previous.batches:
-        if (first, until) == (batch.sequence, last):
+        if until == last and first == batch.sequence:
             return "", base
     return ("" if batch.sequence == (previous.batches[-1][1] + 1 if previous.batches else 0) else OUT_OF_ORDER), -1
 
 
 def updated_entry(previous: ProducerEntry | None, batch: Batch) -> ProducerEntry:
     """The producer's state entry after this batch has been appended."""
-    before = previous.batches if previous is not None and previous.epoch == batch.producer_epoch else ()
-    if batch.kind in (COMMIT, ABORT):
-        return ProducerEntry(batch.producer_epoch, before)
-    return ProducerEntry(batch.producer_epoch,
-                         (*before[1 - RETAINED_BATCHES:], (batch.sequence, batch.sequence + batch.records - 1, batch.base)))
+    epoch, sequence = batch.producer_epoch, batch.sequence
+    batches = previous.batches if previous is not None and previous.epoch == epoch else ()
+    if batch.kind != COMMIT and batch.kind != ABORT:
+        latest = ((sequence, sequence + batch.records - 1, batch.base),)
+        batches = batches[1 - RETAINED_BATCHES:] + latest
+    return tuple.__new__(ProducerEntry, (epoch, batches))
 
 
 def track_producer(replica: Replica, batch: Batch) -> None:

@@ -36,17 +36,17 @@ class PendingResponse:
 
     def add_result(self, partition: str, base: int, error: str) -> None:
         """Record the result of one batch."""
-        known = self.broker.image.partitions.get(partition)
-        leader = self.broker.image.leader(partition) if error == NOT_LEADER and known else None
-        self.results.append(Result(partition, error, base, leader))
+        leader = self.broker.image.leader(partition) if error == NOT_LEADER and self.broker.image.partitions.get(partition) else None
+        self.results.append(tuple.__new__(Result, (partition, error, base, leader)))
         self.missing -= 1
         if not self.missing:
-            self.broker.send(self.producer, ProduceResponse(self.number, tuple(self.results), self.throttle_ms))
+            self.broker.send(self.producer, tuple.__new__(ProduceResponse, (self.number, tuple(self.results), self.throttle_ms)))
 
 
 def on_produce(broker: BrokerState, m: Produce, src: str) -> None:
     """Append the valid batches, and respond once they are replicated as `acks` requires."""
-    throttle_ms = throttle_time_ms(broker, src, [written.batch.records for written in m.batches], broker.options.brokers.produce_quota_kb_s)
+    quota = broker.options.brokers.produce_quota_kb_s
+    throttle_ms = 0.0 if quota is None else throttle_time_ms(broker, src, [written.batch.records for written in m.batches], quota)
     response = PendingResponse(broker, src, m, throttle_ms) if m.acks else None
     for written in m.batches:
         error, base = append_batch(broker, written, m.acks)

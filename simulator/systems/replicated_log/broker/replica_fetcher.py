@@ -5,7 +5,7 @@ from simulator.systems.replicated_log import fetchers
 from simulator.systems.replicated_log.broker.fetch_sessions import complete_fetches, open_session, park, respond, unpark, update_position
 from simulator.systems.replicated_log.broker.leader import record_follower_fetch
 from simulator.systems.replicated_log.broker.local_log import advance_log_start, store, truncate
-from simulator.systems.replicated_log.broker.state import BrokerState, Replica, broker_id
+from simulator.systems.replicated_log.broker.state import BrokerState, Replica, broker_id, broker_number
 from simulator.systems.replicated_log.fetchers import Fetcher
 from simulator.systems.replicated_log.idle_fetches import ensure_expiry_timer
 from simulator.systems.replicated_log.messages import Fetch, FetchPosition, FetchResponse, PartitionData
@@ -25,13 +25,13 @@ def on_fetch(broker: BrokerState, m: Fetch, src: str) -> None:
         ensure_expiry_timer(broker, known)
     if known is not None and m.number <= known.number:
         return  # overtaken by a later fetch
-    session = open_session(broker, src, m.follower, m.whole)
+    session = open_session(broker, src, m.follower) if m.whole else known
     if session is None or not (m.whole or m.after == session.number):  # the previous incremental fetch was lost
         broker.send(src, FetchResponse(m.number, False, ()))
         return
     unpark(broker, session)
     session.number, session.last_fetch_ns, session.event = m.number, broker.cluster.now_ns, broker.cluster.event
-    number = int(src.rpartition("-")[2]) if m.follower else -1
+    number = broker_number(src) if m.follower else -1
     for position in m.wanted:
         if update_position(broker, session, position) and m.follower:
             record_follower_fetch(broker, broker.replicas[position.partition], number, position.offset)
@@ -75,7 +75,8 @@ def fetch(broker: BrokerState, fetcher: Fetcher) -> None:
 
 def _fetch_position(broker: BrokerState, partition: str) -> FetchPosition:
     replica = broker.replicas[partition]
-    return FetchPosition(partition, replica.end, replica.epoch, -1 if broker.options.faulty == PLANTED_BUG else last_epoch(replica.log))
+    epoch = -1 if broker.options.faulty == PLANTED_BUG else last_epoch(replica.log)
+    return tuple.__new__(FetchPosition, (partition, replica.end, replica.epoch, epoch))
 
 
 def _wait_ns(broker: BrokerState) -> int:
@@ -87,10 +88,7 @@ def on_fetch_response(broker: BrokerState, m: FetchResponse, src: str) -> None:
     fetcher = broker.fetchers.get(src)
     if fetcher is None or m.number != fetcher.number or not fetcher.in_flight:
         return
-    fetchers.resume(broker, fetcher)
-    fetchers.cancel_timeout(broker, fetcher)
-    fetcher.in_flight = False
-    fetcher.full = fetcher.full or not m.known
+    fetchers.on_response(broker, fetcher, m)
     for fetched in m.partitions:
         _apply_partition_data(broker, fetcher, fetched)
     fetch(broker, fetcher)
@@ -98,24 +96,26 @@ def on_fetch_response(broker: BrokerState, m: FetchResponse, src: str) -> None:
 
 
 def _apply_partition_data(broker: BrokerState, fetcher: Fetcher, fetched: PartitionData) -> None:
-    replica = broker.replicas.get(fetched.partition)
-    if replica is None or fetched.partition not in fetcher.partitions:
+    partition, error, epoch, batches, start, high_watermark, cut, _aborted = fetched
+    replica = broker.replicas.get(partition)
+    if replica is None or partition not in fetcher.partitions:
         return
-    if fetched.error or fetched.epoch != replica.epoch:
-        fetcher.delayed[fetched.partition] = None
+    if error or epoch != replica.epoch:
+        fetcher.delayed[partition] = None
         return
-    if fetched.cut is not None:
-        offset = fetched.cut[1] if broker.options.faulty == PLANTED_BUG else truncation_offset(replica.epochs, replica.end, fetched.cut)
+    if cut is not None:
+        offset = cut[1] if broker.options.faulty == PLANTED_BUG else truncation_offset(replica.epochs, replica.end, cut)
         _truncate(broker, replica, offset)
-        fetcher.changed[fetched.partition] = None
-    elif fetched.batches:
-        advance_log_start(broker, replica, fetched.start)
-        store(broker, replica, fetched.batches)
-        fetcher.changed[fetched.partition] = None
-    mark = fetched.high_watermark if fetched.high_watermark < replica.end else replica.end
-    if mark > replica.high_watermark and fetched.cut is None:
+        fetcher.changed[partition] = None
+        return
+    if batches:
+        advance_log_start(broker, replica, start)
+        store(broker, replica, batches)
+        fetcher.changed[partition] = None
+    mark = high_watermark if high_watermark < replica.end else replica.end
+    if mark > replica.high_watermark:
         replica.high_watermark = mark
-        broker.changed[fetched.partition] = None
+        broker.changed[partition] = None
 
 
 def on_patience_timeout(broker: BrokerState, leader: str) -> None:

@@ -223,7 +223,7 @@ class BrokerState(Node[Config]):
 
     def begin(self) -> None:
         """Reset all volatile state and keep only the data on disk."""
-        self.number = int(self.id.rpartition("-")[2])
+        self.number = broker_number(self.id)
         if not hasattr(self, "replicas"):
             self.incarnation = 0
             self.clean = True
@@ -258,18 +258,22 @@ class BrokerState(Node[Config]):
         """The last batches of a log. Only these are traced, so that snapshots stay small in a long run."""
         if log.size <= MIN_TRACED_BATCHES:
             return log
-        most = max(MIN_TRACED_BATCHES, TRACED_BATCHES // (len(self.replicas) or 1))
+        share = TRACED_BATCHES // (len(self.replicas) or 1)
+        most = share if share > MIN_TRACED_BATCHES else MIN_TRACED_BATCHES
         return log if log.size <= most else log.part(log.size - most, log.size)
 
     def publish(self) -> None:
         """Update the traced fields from the replicas that have changed."""
         if not self.changed:
             return
-        changed, self.changed = self.changed, {}
-        self.logs = self.logs.copy()
+        changed, self.changed, logs = self.changed, {}, self.logs
         for name in changed:
             replica = self.replicas[name]
-            self.logs[name] = self.tail(replica.log)
+            tail, shown = self.tail(replica.log), logs.get(name)
+            if shown is None or tail.items is not shown.items or tail.size != shown.size or tail.start != shown.start:
+                if self.logs is logs:
+                    self.logs = logs.copy()
+                self.logs[name] = tail
             if self.high_watermarks.get(name) != replica.high_watermark:
                 self.high_watermarks = {**self.high_watermarks, name: replica.high_watermark}
             if self.log_starts.get(name, 0) != replica.start:
@@ -280,3 +284,9 @@ class BrokerState(Node[Config]):
 def broker_id(number: int) -> str:
     """The node ID of the broker with this number."""
     return f"broker-{number}"
+
+
+@cache
+def broker_number(id: str) -> int:
+    """The number of the broker with this node ID."""
+    return int(id.rpartition("-")[2])

@@ -52,13 +52,15 @@ class Producer(ProducerState):
         for pending in lingering:
             enqueue(self, pending)
         if self.next_ns < NEVER:
-            self.set_timer("record", max(0, self.next_ns - self.cluster.now_ns))
+            left_ns = self.next_ns - self.cluster.now_ns
+            self.set_timer("record", left_ns if left_ns > 0 else 0)
         self.send_ready()
 
     def send_ready(self) -> None:
         """Send all batches that are ready, and end the transaction if it is due."""
         sender.drain(self)
-        transaction_manager.end(self)
+        if self.phase == transaction_manager.ENDING:
+            transaction_manager.end(self)
 
     leaders_updated = send_ready
 

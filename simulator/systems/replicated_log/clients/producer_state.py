@@ -162,13 +162,15 @@ def new_batch(producer: ProducerState, partition: str, count: int) -> ProducerBa
     first = producer.numbers.get(partition, 0)
     producer.numbers[partition] = first + count
     producer.written += count
-    batch = Batch(-1, -1, count, NO_PRODUCER, 0, -1, producer.writer, first, producer.cluster.now_ns)
+    batch = tuple.__new__(Batch, (-1, -1, count, NO_PRODUCER, 0, -1, producer.writer, first, producer.cluster.now_ns, "", None, None))
     return ProducerBatch(partition, batch, ((producer.invoke("send", partition, batch_name(batch)), 0),))
 
 
 def enqueue(producer: ProducerState, pending: ProducerBatch) -> None:
     """Queue a batch. It is merged into the last queued batch if that one has room and has never been sent."""
-    queue = producer.queues.setdefault(pending.partition, deque())
+    queue = producer.queues.get(pending.partition)
+    if queue is None:
+        queue = producer.queues[pending.partition] = deque()
     last = queue[-1] if queue else None
     if last is None or last.attempts or last.batch.records + pending.batch.records > producer.partitioner.capacity:
         queue.append(pending)

@@ -3,7 +3,6 @@
 from collections import deque
 
 from simulator.engine.clock import MS, ns_from_s
-from simulator.parts.records import replaced
 from simulator.systems.replicated_log.clients.metadata_cache import (
     BACK_OFF_NS,
     MAX_BACK_OFF_NS,
@@ -14,7 +13,7 @@ from simulator.systems.replicated_log.clients.metadata_cache import (
 from simulator.systems.replicated_log.clients.producer_state import Outcome, ProducerBatch, ProducerState, Request
 from simulator.systems.replicated_log.clients.transaction_manager import add_partitions, fence
 from simulator.systems.replicated_log.messages import FENCED, NOT_LEADER, OUT_OF_ORDER, PartitionBatch, Produce, Result
-from simulator.systems.replicated_log.records import NO_PRODUCER, RETAINED_BATCHES, TRANSACTIONAL
+from simulator.systems.replicated_log.records import NO_PRODUCER, RETAINED_BATCHES, TRANSACTIONAL, with_sequence
 
 ACKS = {"0": 0, "1": 1, "all": -1}
 CLOSED_NS = 10 * MS
@@ -27,7 +26,7 @@ def drain(producer: ProducerState) -> None:
         return
     if producer.cluster.now_ns - producer.refreshed_ns >= METADATA_MAX_AGE_NS:
         request_refresh(producer)
-    while requests := _next_requests(producer):
+    while producer.queues and (requests := _next_requests(producer)):
         for leader, batches in requests.items():
             _send(producer, leader, batches)
 
@@ -57,33 +56,36 @@ def _next_requests(producer: ProducerState) -> dict[str, list[ProducerBatch]]:
         found.setdefault(id, []).append(queue.popleft())
         if not queue:
             del producer.queues[partition]
-    add_partitions(producer, new)
+    if new:
+        add_partitions(producer, new)
     return found
 
 
 def _send(producer: ProducerState, leader: str, batches: list[ProducerBatch]) -> None:
+    written = []
     for pending in batches:
         if not pending.attempts:
             producer.sent[pending.partition] = pending.nth = producer.sent.get(pending.partition, 0) + 1
         pending.attempts += 1
-        if pending.batch.sequence < 0 and producer.producer_id not in (None, NO_PRODUCER):
+        if pending.batch.sequence < 0 and producer.producer_id is not None and producer.producer_id != NO_PRODUCER:
             epoch, sequence = producer.sequences.get(pending.partition, (producer.epoch, 0))
             kind = TRANSACTIONAL if producer.transactional_id is not None else ""
-            pending.batch = replaced(pending.batch, {"producer": producer.producer_id or 0, "producer_epoch": epoch, "sequence": sequence,
-                                                     "kind": kind})
+            pending.batch = with_sequence(pending.batch, producer.producer_id, epoch, sequence, kind)
             producer.sequences[pending.partition] = epoch, sequence + pending.batch.records
-    acks = ACKS[producer.options.producers.acks]
-    producer.request = max(producer.request + 1, producer.cluster.event)  # responses to requests from before a restart must not match
-    producer.send(leader, Produce(producer.request, acks, tuple([PartitionBatch(pending.partition, pending.batch) for pending in batches])))
+        written.append(tuple.__new__(PartitionBatch, (pending.partition, pending.batch)))
+    acks, event = ACKS[producer.options.producers.acks], producer.cluster.event
+    producer.request = event if event > producer.request else producer.request + 1  # responses from before a restart must not match
+    producer.send(leader, tuple.__new__(Produce, (producer.request, acks, tuple(written))))
     if acks == 0:
         for pending in batches:
             producer.complete_batch(pending, "ok", None)
         if producer.cluster.nodes[leader].engine_state in ("down", "removed") and not producer.options.brokers.power_cut:
             request_refresh(producer)  # the connection is closed
         return
-    producer.in_flight[producer.request] = Request(leader, {pending.partition: pending for pending in batches}, producer.cluster.now_ns)
+    request = producer.in_flight[producer.request] = Request(leader, {}, producer.cluster.now_ns)
     producer.requests_in_flight[leader] = producer.requests_in_flight.get(leader, 0) + 1
     for pending in batches:
+        request.batches[pending.partition] = pending
         producer.batches_in_flight.setdefault(pending.partition, {})[pending.nth] = None
     if producer.cluster.nodes[leader].engine_state == "down":
         producer.set_timer("connection", CLOSED_NS)

@@ -75,13 +75,13 @@ def _record_processing(world: World[Config], history: GroupHistory, node: Consum
     for task in node.done[1]:
         key = node.group, task.partition
         done = history.done.get(key, 0)
-        history.counts["again"] += max(0, min(done, task.end) - task.start)
-        began = max(done, _start_offset(world, key))
-        if task.start > began:
+        if task.start < done:
+            history.counts["again"] += max(0, min(done, task.end) - task.start)
+        elif task.start > done and task.start > (began := max(done, _start_offset(world, key))):
             passed = _skipped_batches(world, task.partition, began, task.start)
             if passed:
                 history.missed = *key, batch_name(passed[0])
-        history.done[key] = max(done, task.end)
+        history.done[key] = task.end if task.end > done else done
 
 
 def _start_offset(world: World[Config], key: GroupPartition) -> int:

@@ -1,7 +1,6 @@
 """Tracks the lag of all groups event by event: its peak, the time to clear it, and the outcome of every record."""
 
-from itertools import filterfalse
-from typing import NamedTuple
+from dataclasses import dataclass
 
 from simulator.engine.clock import S
 from simulator.engine.world import World
@@ -20,7 +19,8 @@ CLEARED = 0.02
 """The lag counts as cleared at this fraction of its peak, because some records are always in flight."""
 
 
-class Seen(NamedTuple):
+@dataclass(slots=True)
+class Seen:
     """The last observed state of a node: its offsets by partition, and the other fields that the lag depends on."""
 
     offsets: dict[str, int]
@@ -100,16 +100,18 @@ class LagTracker:
     def _update(self, key: GroupPartition, worked: bool = False) -> None:
         """Recompute one lag. `_removed` counts the lag that has gone since the peak by other means than processing."""
         change = lag(self.spans[key[1]], self.positions[key]) - self.lags[key]
+        self.revision += 1
+        if not change:
+            return
         self.lags[key] += change
         self.total += change
-        self.revision += 1
         if change > 0 or worked:
             self.drain_rate.balance[key] -= change
         else:
             self._removed -= change
 
     def _locate(self, key: GroupPartition, worked: bool = False) -> None:
-        self.positions[key] = position(self.members[key[0]], self.coordinators, *key)
+        self.positions[key] = position(self.members[key[0]], self.coordinators, key[0], key[1])
         self._update(key, worked)
 
     def _locate_unread(self) -> None:
@@ -118,20 +120,23 @@ class LagTracker:
 
     def _follow_broker(self, broker: BrokerState) -> None:
         before = self._seen.get(broker.id, UNSEEN)
-        now = Seen(broker.high_watermarks, broker.log_starts, (broker.offsets, broker.groups), (broker.engine_state, broker.leads))
-        self._seen[broker.id] = now
-        if now.role != before.role or now.fetched != before.fetched or len(now.offsets) != len(before.offsets):
+        marks, starts, marks_before = broker.high_watermarks, broker.log_starts, before.offsets
+        stored, role = (broker.offsets, broker.groups), (broker.engine_state, broker.leads)
+        if role != before.role or starts != before.fetched or len(marks) != len(marks_before):
+            self._seen[broker.id] = Seen(marks, starts, stored, role)
             for partition in self.spans:
                 self._set_span(partition, span(self._brokers, partition))
             self._locate_unread()
             return
-        for partition, mark in sorted(filterfalse(before.offsets.items().__contains__, now.offsets.items())):
+        before.offsets = marks
+        for partition in _moved(marks_before, marks) if marks is not marks_before else ():
             known = self.spans.get(partition)
             if known is not None and not known.has_leader:
                 self._set_span(partition, span(self._brokers, partition))
             elif known is not None and known.broker is broker:
-                self._set_span(partition, Span(known.start, mark, broker, True))
-        if now.stored != before.stored:
+                self._set_span(partition, tuple.__new__(Span, (known.start, marks[partition], broker, True)))
+        if stored != before.stored:
+            before.stored = stored
             self._locate_unread()
 
     def _set_span(self, partition: str, log: Span) -> None:
@@ -149,24 +154,27 @@ class LagTracker:
         before = self._seen.get(consumer.id, UNSEEN)
         if before is UNSEEN:
             self._add_member(consumer)
-        now = self._seen[consumer.id] = Seen(consumer.positions, consumer.fetch_positions, consumer.committed, (consumer.engine_state,))
+        offsets, fetched, role = consumer.positions, consumer.fetch_positions, (consumer.engine_state,)
+        self._seen[consumer.id] = Seen(offsets, fetched, consumer.committed, role)
         worked = self._record(consumer, before.offsets)
-        if now.role != before.role or now.offsets.keys() != before.offsets.keys():
-            changed = list(self.spans)
-        else:
-            changed = [partition for partition, offset in now.offsets.items()
-                       if offset != before.offsets[partition] or now.fetched.get(partition) != before.fetched.get(partition)]
+        changed: list[str] = []
+        if role != before.role or (offsets is not before.offsets and offsets.keys() != before.offsets.keys()):
+            changed += self.spans
+        elif offsets is not before.offsets or fetched is not before.fetched:
+            for partition, offset in offsets.items():
+                if offset != before.offsets[partition] or fetched.get(partition) != before.fetched.get(partition):
+                    changed.append(partition)
         for partition in changed:
             self._locate((consumer.group, partition), partition in worked)
         self.drain_rate.polls.pop(consumer.id, None)
         self.revision += 1
         if consumer.tasks and consumer.engine_state == "up" and not consumer.orphaned and ("poll_limit", None) not in consumer.timers:
-            offsets: dict[GroupPartition, int] = {}
+            polled: dict[GroupPartition, int] = {}
             for task in consumer.tasks:
                 key = consumer.group, task.partition
-                offsets[key] = offsets.get(key, 0) + task.end - task.start
+                polled[key] = polled.get(key, 0) + task.end - task.start
             began_ns, due_ns = consumer.work_ns
-            self.drain_rate.polls[consumer.id] = Poll(began_ns, due_ns, offsets)
+            self.drain_rate.polls[consumer.id] = tuple.__new__(Poll, (began_ns, due_ns, polled))
 
     def _record(self, consumer: ConsumerState, positions: dict[str, int]) -> dict[str, int]:
         """Add this event's resets and finished tasks to the outcomes; return the offset reached in each processed partition."""
@@ -175,14 +183,26 @@ class LagTracker:
         for reset in consumer.last_resets if consumer.last_resets is not jumped else ():
             self.outcomes[consumer.group, reset.partition].reset(reset)
         reached: dict[str, int] = {}
+        if consumer.done is done:
+            return reached
         compacted = self._world.options.topics.cleanup == "compact"
-        for task in consumer.done[1] if consumer.done is not done else ():
+        for task in consumer.done[1]:
             first = task.start if task.start < task.end else task.batch.base
             previous = reached.get(task.partition, positions.get(task.partition, -1))
             self.outcomes[consumer.group, task.partition].process(task, previous if compacted and 0 <= previous < first else first)
             reached[task.partition] = task.end
             self.read += task.records
         return reached
+
+
+def _moved(before: dict[str, int], after: dict[str, int]) -> list[str]:
+    """The partitions whose offset is new or different, sorted."""
+    moved = []
+    for partition in after:
+        if partition not in before or after[partition] != before[partition]:
+            moved.append(partition)
+    moved.sort()
+    return moved
 
 
 def lag_tracker(world: World[Config]) -> LagTracker:

@@ -43,7 +43,7 @@ class Outcomes:
             return
         kept = task.batch.kept
         if kept is None and self.processed and self.processed[-1].end == first == task.start < task.end:  # the usual case: in order
-            self.processed = [*self.processed[:-1], Range(self.processed[-1].start, task.end)]
+            self.processed = [*self.processed[:-1], tuple.__new__(Range, (self.processed[-1].start, task.end, PROCESSED))]
             return
         offsets = range(task.start, task.end) if kept is None else [offset for offset in kept if task.start <= offset < task.end]
         touched = [other for other in self.processed if other.end >= first and other.start <= task.end]

@@ -51,7 +51,8 @@ def position(members: Sequence[ConsumerState], coordinators: Sequence[BrokerStat
         if own > offset and member.engine_state in RUNNING:
             owner, offset = member, own
     if owner is not None:
-        return Position(offset, owner.fetch_positions.get(partition, offset), owner.id if owner.engine_state == "up" else None)
+        reader = owner.id if owner.engine_state == "up" else None
+        return tuple.__new__(Position, (offset, owner.fetch_positions.get(partition, offset), reader))
     offset = max([offsets.get(partition, -1) for offsets in stored_offsets(members, coordinators, group)], default=-1)
     if offset < 0:
         offset = max([member.resets.get(partition, 0) for member in members], default=0)

@@ -62,8 +62,7 @@ def route(consumer: ConsumerState) -> None:
 def fetch(consumer: ConsumerState) -> None:
     """Fetch from each leader for whose partitions no records are buffered."""
     for fetcher in consumer.fetchers.values():
-        busy = fetcher.in_flight or fetcher.throttled or any([partition in consumer.buffers for partition in fetcher.partitions])
-        if fetcher.partitions and not busy:
+        if fetcher.partitions and not (fetcher.in_flight or fetcher.throttled) and consumer.buffers.keys().isdisjoint(fetcher.partitions):
             fetchers.send_fetch(consumer, fetcher, _fetch_position, False, _wait_ns(consumer))
 
 
@@ -72,19 +71,22 @@ def on_fetch_response(consumer: ConsumerState, m: FetchResponse, src: str) -> bo
     fetcher = consumer.fetchers.get(src)
     if fetcher is None or m.number != fetcher.number or not fetcher.in_flight:
         return False
-    fetchers.resume(consumer, fetcher)
-    fetchers.cancel_timeout(consumer, fetcher)
-    fetcher.in_flight, fetcher.full = False, fetcher.full or not m.known
+    fetchers.on_response(consumer, fetcher, m)
     if m.throttle_ms:
         fetcher.throttled = True
         consumer.set_timer("throttle", round(m.throttle_ms * MS), src)
-    own = [fetched for fetched in m.partitions if fetched.partition in fetcher.partitions]
-    resets = [_reset(consumer, fetcher, fetched) for fetched in own if fetched.error == OUT_OF_RANGE]
-    if any(resets):
-        consumer.last_resets, consumer.resets = tuple([reset for reset in resets if reset]), dict(consumer.reset_offsets)
-    for fetched in own:
+    resets, others = [], []
+    for fetched in m.partitions:
+        if fetched.partition not in fetcher.partitions:
+            continue
         if fetched.error != OUT_OF_RANGE:
-            _buffer(consumer, fetcher, fetched)
+            others.append(fetched)
+        elif reset := _reset(consumer, fetcher, fetched):
+            resets.append(reset)
+    if resets:
+        consumer.last_resets, consumer.resets = tuple(resets), dict(consumer.reset_offsets)
+    for fetched in others:
+        _buffer(consumer, fetcher, fetched)
     _publish(consumer)
     return True
 
@@ -114,7 +116,7 @@ def _wait_ns(consumer: ConsumerState) -> int:
 
 
 def _fetch_position(consumer: ConsumerState, partition: str) -> FetchPosition:
-    return FetchPosition(partition, consumer.fetched[partition])
+    return tuple.__new__(FetchPosition, (partition, consumer.fetched[partition], -1, -1))
 
 
 def _reset(consumer: ConsumerState, fetcher: Fetcher, fetched: PartitionData) -> Reset | None:
@@ -141,7 +143,8 @@ def _buffer(consumer: ConsumerState, fetcher: Fetcher, fetched: PartitionData) -
         offset = consumer.fetched[partition]
         buffer = consumer.buffers.setdefault(partition, deque())
         for batch in fetched.batches:
-            buffer.append((batch, max(offset, batch.base) if _is_delivered(batch, fetched.aborted) else batch.base + batch.records))
+            start = offset if offset > batch.base else batch.base
+            buffer.append((batch, start if _is_delivered(batch, fetched.aborted) else batch.base + batch.records))
         consumer.fetched[partition], fetcher.changed[partition] = fetched.batches[-1].base + fetched.batches[-1].records, None
     if not fetched.error:
         consumer.ends[partition] = fetched.high_watermark
@@ -149,5 +152,5 @@ def _buffer(consumer: ConsumerState, fetcher: Fetcher, fetched: PartitionData) -
 
 def _is_delivered(batch: Batch, aborted: tuple[CompletedTxn, ...]) -> bool:
     """Whether the consumer delivers the batch: it drops transaction markers and aborted records."""
-    return batch.kind not in (COMMIT, ABORT) and not any([
-        txn.producer == batch.producer and txn.first <= batch.base <= txn.last for txn in aborted])
+    return batch.kind not in (COMMIT, ABORT) and not (aborted and any([
+        txn.producer == batch.producer and txn.first <= batch.base <= txn.last for txn in aborted]))

@@ -30,7 +30,10 @@ def _begin(consumer: ConsumerState) -> None:
     auto_commit(consumer)
     consumer.reach("taken")
     draw, rng = consumer.processing_time, consumer.dice
-    work_ns = sum([draw(rng) for _record in range(sum([task.records for task in consumer.tasks]))])
+    work_ns = 0
+    for task in consumer.tasks:
+        for _record in range(task.records):
+            work_ns += draw(rng)
     limit_ns = ns_from_s(options.poll_limit_s)
     if work_ns > limit_ns and options.protocol != "none":
         consumer.set_timer("poll_limit", limit_ns)
@@ -46,14 +49,15 @@ def _take(consumer: ConsumerState, partition: str, left: int) -> int:
     buffer = consumer.buffers[partition]
     while buffer and left:
         batch, start = buffer.popleft()
-        end = min(batch.base + batch.records, start + left)
+        end, operation = batch.base + batch.records, None
+        whole = end <= start + left
+        end = end if whole else start + left
         left -= end - start
-        whole, operation = end == batch.base + batch.records, None
         if not whole:
             buffer.appendleft((batch, end))
         elif start < end:
             operation = consumer.invoke("poll", partition, consumer.group if consumer.options.consumers.protocol != "none" else None)
-        consumer.tasks.append(Task(partition, batch, start, end, operation))
+        consumer.tasks.append(tuple.__new__(Task, (partition, batch, start, end, operation)))
     if not buffer:
         del consumer.buffers[partition]
     return left
@@ -64,10 +68,13 @@ def finish(consumer: ConsumerState) -> None:
     tasks, consumer.tasks = consumer.tasks, []
     event, before = consumer.cluster.event, consumer.done
     consumer.done = event, (*(before[1] if before[0] == event else ()), *tasks)
-    consumer.read += sum([task.records for task in tasks])
+    positions = consumer.positions.copy()
+    for task in tasks:
+        consumer.read += task.records
+        positions[task.partition] = task.end
     for task in tasks:
         if task.operation is not None:
             consumer.complete(task.operation, "ok", original_batches(task.batch))
     orphaned, consumer.orphaned = consumer.orphaned, False
     if not orphaned:
-        consumer.positions = {**consumer.positions, **{task.partition: task.end for task in tasks}}
+        consumer.positions = positions
