@@ -5,6 +5,7 @@ These functions modify the master's `job`; the handlers in master.py call them.
 
 from __future__ import annotations
 
+from operator import attrgetter
 from typing import TYPE_CHECKING
 
 from simulator.engine.clock import MS, ns_from_s
@@ -37,7 +38,7 @@ def assign(master: Master) -> None:
         if kind == REDUCE and not rules.reducers_may_start(job):
             continue
         while job.waiting[kind] and job.free[kind]:
-            for host in sorted(job.free[kind].values(), key=lambda host: host.number):
+            for host in sorted(job.free[kind].values(), key=attrgetter("number")):
                 task = rules.next_task(job, kind, host)
                 if task is not None:
                     launch(master, task, host)
@@ -217,7 +218,7 @@ def send_map_outputs(master: Master, attempt: str, src: str, first: int) -> None
     """Send a reducer the map outputs from index `first` on."""
     map_outputs = master.job.map_outputs
     outputs = () if batched_shuffle.is_large(master.options) else tuple(map_outputs[first:])
-    master.send(src, MapOutputs(attempt, first, len(map_outputs), outputs))
+    master.send(src, tuple.__new__(MapOutputs, (attempt, first, len(map_outputs), outputs)))
 
 
 def schedule_straggler_check(master: Master, after_ns: int) -> None:
@@ -234,7 +235,8 @@ def schedule_straggler_check(master: Master, after_ns: int) -> None:
 def speculate(master: Master) -> None:
     """Rule 5: start speculative attempts for stragglers, at most one per task kind in each check."""
     job, now = master.job, master.cluster.now_ns
-    found, again = False, list[int]()
+    found = False
+    again: list[int] = []
     for kind in KINDS:
         seen = rules.straggler(job, kind, now, lambda attempt: attempt.ends_ns)
         host = rules.host_for_speculation(job, seen.straggler) if seen.straggler is not None else None

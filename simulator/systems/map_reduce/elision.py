@@ -9,6 +9,7 @@ This module replaces those messages, so it reads the state of both the master an
 
 from __future__ import annotations
 
+from itertools import repeat
 from typing import TYPE_CHECKING, NamedTuple, cast
 
 from simulator.engine.heartbeat_elision import is_punctual, is_responsive, put_in_flight
@@ -33,7 +34,7 @@ def may_suspend(worker: Worker, messages: list[Periodic]) -> bool:
     """Whether these messages, which are due now, and their repetitions can be skipped."""
     if worker.options.failures.heartbeats == "single" or not is_punctual(worker):
         return False
-    return not heartbeats.since_due_ns(worker, worker.clock()) and all(_is_redundant(worker, item) for item in messages)
+    return not heartbeats.since_due_ns(worker, worker.clock()) and all(map(_is_redundant, repeat(worker), messages))
 
 
 def _is_redundant(worker: Worker, item: Periodic) -> bool:

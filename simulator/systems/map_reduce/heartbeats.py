@@ -58,13 +58,15 @@ def periodic(worker: Worker) -> tuple[list[Periodic], bool]:
     A request to write, commit or rename is repeated only once it is an interval old.
     """
     heartbeat, steady = worker.heartbeat(), True
-    messages = [Periodic(master, heartbeat) for master in worker.roster["master"]]
+    messages = []
+    for master in worker.roster["master"]:
+        messages.append(tuple.__new__(Periodic, (master, heartbeat)))
     for attempt in worker.attempts.values():
         request = attempt.request
         if request is None or attempt.phase == READ:
             continue
         if isinstance(request.message, GetMapOutputs) or worker.cluster.now_ns - request.at_ns >= worker.period_ns:
-            messages.append(Periodic(request.dst, request.message))
+            messages.append(tuple.__new__(Periodic, (request.dst, request.message)))
         else:
             steady = False
     return messages, steady
@@ -72,7 +74,7 @@ def periodic(worker: Worker) -> tuple[list[Periodic], bool]:
 
 def has_fixed_delay(worker: Worker, dst: str) -> bool:
     """Whether a message to `dst` leaves immediately and is affected only by the link's delay."""
-    return not worker.held_ns and is_plain(worker.cluster.link(worker, dst))
+    return not worker.held_ns and is_plain(worker.links.get(dst) or worker.cluster.link(worker, dst))
 
 
 def delay_ns(worker: Worker, dst: str) -> int:

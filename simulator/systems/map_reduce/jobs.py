@@ -5,7 +5,8 @@ Each job is written as a user would write it. MapReduce guarantees that the clus
 
 import re
 from bisect import bisect_right
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from itertools import chain, repeat
 from operator import itemgetter
 from typing import Any, Generic, NamedTuple, TypeVar
 
@@ -39,7 +40,8 @@ class Job(NamedTuple, Generic[Value]):
 
 def words(text: str) -> list[str]:
     """The words of a line, in lower case."""
-    return WORD.findall(text.lower())
+    lower = text.lower()
+    return [lower] if lower.isalnum() else WORD.findall(lower)
 
 
 def line_numbers(values: Iterable[tuple[int, ...]]) -> tuple[int, ...]:
@@ -78,6 +80,11 @@ def combine_without_count(values: list[tuple[float, int]]) -> tuple[float, int]:
     return mean(values), 1
 
 
+def map_records(job: Job[Value], records: Iterable[Record], key: str) -> Iterator[tuple[str, Value]]:
+    """The pairs that the map function emits for these records, in order."""
+    return chain.from_iterable(map(job.map, records, repeat(key)))
+
+
 def by_key(pairs: Iterable[tuple[str, Value]]) -> list[tuple[str, list[Value]]]:
     """Group values by key. Keys are sorted; values keep their order."""
     groups: dict[str, list[Value]] = {}
@@ -108,5 +115,5 @@ def split_points(keys: Sequence[str], reducers: int) -> tuple[str, ...]:
 
 def run_sequentially(job: Job[Value], records: Iterable[Record], key: str) -> list[Pair]:
     """Run the job sequentially, without a cluster. The result is sorted by key."""
-    pairs = [pair for record in records for pair in job.map(record, key)]
-    return [(output_key, job.reduce(values)) for output_key, values in by_key(pairs)]
+    reduce = job.reduce
+    return [(output_key, reduce(values)) for output_key, values in by_key(map_records(job, records, key))]

@@ -87,7 +87,7 @@ def record_attempt(worker: Worker, attempt: TaskAttempt) -> None:
     """Record the start of an attempt. Tasks whose attempts have overlapped are indexed, so `duplicated` need not visit every worker."""
     ghost, task = worker.cluster.ghost, (attempt.kind, attempt.number)
     by_task: dict[tuple[str, int], list[tuple[Worker, TaskAttempt]]] = ghost.setdefault("started", {})
-    by_task[task] = started = [*_alive(by_task.get(task, [])), (worker, attempt)]
+    by_task[task] = started = [*_alive(by_task[task]), (worker, attempt)] if task in by_task else [(worker, attempt)]
     if len(started) > 1:
         ghost.setdefault("overlapping", {})[task] = started
 

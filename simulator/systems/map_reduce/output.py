@@ -55,18 +55,22 @@ def checked(job_plan: Plan, part: int, pairs: Iterable[Pair]) -> list[OutputReco
 
 
 def leading(config: Config, records: list[OutputRecord], count: int) -> list[OutputRecord]:
-    """The first `count` records, shortened: keys with errors first, then the most frequent keys, then in key order."""
+    """The first `count` records, shortened in place: keys with errors first, then the most frequent keys, then in key order."""
     faulty = {record["key"] for record in records if record["error"]}
 
     def order(record: OutputRecord) -> tuple[bool, float, str]:
         return record["key"] not in faulty, -weight(config, record["expected"] or record["value"]), record["key"]
 
-    return [{**record, "key": short_key(record["key"]), "value": short_value(record["value"]), "expected": short_value(record["expected"])}
-            for record in nsmallest(count, records, key=order)]
+    first = nsmallest(count, records, key=order)
+    for record in first:
+        record["key"], record["value"] = short_key(record["key"]), short_value(record["value"])
+        if record["error"]:
+            record["expected"] = short_value(record["expected"])
+    return first
 
 
 def describe(job_plan: Plan, files: Mapping[int, tuple[Pair, ...]], count: int) -> dict[str, object]:
     """Output files as JSON: the number of records and errors, and the first `count` records."""
     records = [record for part in sorted(files) for record in checked(job_plan, part, files[part])]
-    return {"records": sum(map(len, files.values())), "errors": sum(bool(record["error"]) for record in records),
+    return {"records": sum(map(len, files.values())), "errors": len([record for record in records if record["error"]]),
             "rows": leading(job_plan.config, records, count)}

@@ -15,7 +15,18 @@ from simulator.engine.world import World
 from simulator.parts.options import drawn
 from simulator.parts.replicas import Topology, choose
 from simulator.systems.map_reduce.config import Config, DrawnKeys, OwnText
-from simulator.systems.map_reduce.jobs import JOBS, Pair, Partitioner, Record, by_key, combine_without_count, run_sequentially, split_points
+from simulator.systems.map_reduce.jobs import (
+    FIRST,
+    JOBS,
+    Pair,
+    Partitioner,
+    Record,
+    by_key,
+    combine_without_count,
+    map_records,
+    run_sequentially,
+    split_points,
+)
 from simulator.systems.map_reduce.texts import GETTYSBURG
 
 CACHED_RECORDS = 50_000
@@ -44,6 +55,7 @@ class Plan:
         self._drawn: dict[int, list[Record]] = {}
         self.has_records = config.input.name != "sizes"
         self.holders = self._place_splits()
+        self._map_work, self._reduce_work = drawn(config.map_work), drawn(config.reduce_work)
 
     def _place_splits(self) -> list[tuple[int, ...]]:
         """Place the splits as the file system places blocks that are written from all over the cluster."""
@@ -83,15 +95,16 @@ class Plan:
         if split in self._drawn:
             return self._drawn[split]
         stream, count, last, cdf = key(self.seed, f"input/{split}"), self.config.input.records, self.config.input.keys - 1, self._cdf
-        records = [Record(split * count + nth + 1, str(bisect_left(cdf, uniform(stream, nth), 0, last) + 1)) for nth in range(count)]
+        first, new = split * count + 1, tuple.__new__
+        records = [new(Record, (first + nth, f"{bisect_left(cdf, uniform(stream, nth), 0, last) + 1}")) for nth in range(count)]
         if count * self.config.splits <= CACHED_RECORDS:
             self._drawn[split] = records
         return records
 
     def all_records(self) -> Iterable[Record]:
         """The records of all splits, except the bad record on which the map function always crashes."""
-        every = (record for split in range(self.config.splits) for record in self.records(split))
-        return (record for record in every if record.number != self.config.crashing_record)
+        every, bad = chain.from_iterable(map(self.records, range(self.config.splits))), self.config.crashing_record
+        return (record for record in every if record.number != bad) if bad else every
 
     # Keys
 
@@ -114,7 +127,7 @@ class Plan:
         if self._known_distribution:
             shares = [upto - before for upto, before in zip(self._cdf, (0.0, *self._cdf), strict=False)]
             return {str(number): share for number, share in enumerate(shares, 1)}
-        return Counter[str](word for record in self.all_records() for word, _value in self.job.map(record, self.config.key))
+        return Counter(map(FIRST, map_records(self.job, self.all_records(), self.config.key)))
 
     @cached_property
     def pairs(self) -> float:
@@ -134,27 +147,29 @@ class Plan:
         loads, total = [0.0] * self.config.reducers, sum(self.weights.values())
         if not total:
             return [1 / self.config.reducers] * self.config.reducers
+        reducer_of = self._reducer_of
         for word, weight in self.weights.items():
-            loads[self._reducer_of(word)] += weight / total
+            loads[reducer_of(word)] += weight / total
         return loads
 
     @cached_property
     def result(self) -> list[tuple[Pair, ...]]:
         """The expected content of each output file: the sequential result, by reducer."""
         parts: list[list[Pair]] = [[] for _part in range(self.config.reducers)]
+        reducer_of = self._reducer_of
         for pair in run_sequentially(self.job, self.all_records(), self.config.key) if self.has_records else ():
-            parts[self._reducer_of(pair[0])].append(pair)
+            parts[reducer_of(pair[0])].append(pair)
         return [tuple(pairs) for pairs in parts]
 
     # Tasks
 
     def map_ns(self, split: int) -> int:
         """The compute time of a map task at normal speed."""
-        return drawn(self.config.map_work)(Stream(self.seed, f"work/m{split}").uniform)
+        return self._map_work(Stream(self.seed, f"work/m{split}").uniform)
 
     def reduce_ns(self, part: int) -> int:
         """The compute time of a reducer at normal speed, for as many records as an average map task emits."""
-        return drawn(self.config.reduce_work)(Stream(self.seed, f"work/r{part}").uniform)
+        return self._reduce_work(Stream(self.seed, f"work/r{part}").uniform)
 
     def run_map(self, split: int, skipped: tuple[int, ...], salt: str, averages: bool) -> MapResult:
         """Run the map function and the combiner over a split.
@@ -164,20 +179,24 @@ class Plan:
         config, mb = self.config, self.config.split_mb * self.config.output_share
         if not self.has_records:
             return MapResult(None, mb, 0, 0)
-        pairs = [pair for record in self.records(split) if record.number not in skipped for pair in self.job.map(record, config.key)]
+        read = [record for record in self.records(split) if record.number not in skipped] if skipped else self.records(split)
+        pairs = list(map_records(self.job, read, config.key))
         found: list[list[Pair]] = [[] for _part in range(config.reducers)]
-        for word, values in by_key(pairs):
-            part = found[self._reducer_of(salt + word if salt and not self.partitioner.cuts else word)]
-            if config.combiner:
-                part.append((word, combine_without_count(values) if averages else self.job.combine(values)))
-            else:
-                part += [(word, value) for value in values]
+        reducer_of, salt = self._reducer_of, "" if self.partitioner.cuts else salt
+        if config.combiner:
+            combine = combine_without_count if averages else self.job.combine
+            for word, values in by_key(pairs):
+                found[reducer_of(salt + word)].append((word, combine(values)))
+        else:
+            for pair in sorted(pairs, key=FIRST):
+                found[reducer_of(salt + pair[0])].append(pair)
         records = sum(map(len, found))
         return MapResult(tuple(map(tuple, found)), mb * records / len(pairs) if pairs else 0.0, len(pairs), records)
 
     def run_reduce(self, partitions: Iterable[Partition]) -> tuple[Pair, ...]:
         """Merge partitions and run the reduce function on each key in order."""
-        return tuple([(word, self.job.reduce(values)) for word, values in by_key(chain.from_iterable(partitions))])
+        reduce = self.job.reduce
+        return tuple([(word, reduce(values)) for word, values in by_key(chain.from_iterable(partitions))])
 
 
 def plan(world: World[Config]) -> Plan:

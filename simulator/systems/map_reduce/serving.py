@@ -32,17 +32,17 @@ class Transfer:
 
 def begin(worker: Worker, name: str, about: TransferKey, other: str, mb: float) -> None:
     """Start a transfer to `other`; the timer `name` fires with `about` when it ends. A repeated request does not restart it."""
-    if (name, about) not in worker.transfers:
+    transfer = worker.transfers.get((name, about))
+    if transfer is None:
         wire_ns = worker.wire_ns(mb, other)
         cost_ns = round(mb * worker.mb_ns()) + wire_ns
-        worker.transfers[name, about] = Transfer(mb, wire_ns, worker.cluster.now_ns + cost_ns, cost_ns)
+        transfer = worker.transfers[name, about] = Transfer(mb, wire_ns, worker.cluster.now_ns + cost_ns, cost_ns)
         worker.set_timer(name, cost_ns, about)
-    _announce(worker, name, about)
+    _announce(worker, about, transfer)
 
 
-def _announce(worker: Worker, name: str, about: TransferKey) -> None:
+def _announce(worker: Worker, about: TransferKey, transfer: Transfer) -> None:
     """Announce when the transfer will end: always for a split, and for partitions if the reducer might otherwise time out."""
-    transfer = worker.transfers[name, about]
     if isinstance(about[1], str):
         worker.send(about[1], SplitComes(about[0], transfer.until_ns))
         return
@@ -61,7 +61,7 @@ def reschedule(worker: Worker) -> None:
         left_ns = round((transfer.until_ns - now) / transfer.cost_ns * cost_ns)
         transfer.until_ns, transfer.cost_ns = now + left_ns, cost_ns
         worker.set_timer(name, left_ns, about)
-        _announce(worker, name, about)
+        _announce(worker, about, transfer)
 
 
 def fetch_response(worker: Worker, m: Fetch) -> Pieces:
@@ -74,4 +74,4 @@ def fetch_response(worker: Worker, m: Fetch) -> Pieces:
         else:
             found.append((number, stored.output.attempt, stored.partitions[m.part] if stored.partitions is not None else ()))
             mb += partition_mb(worker.cluster, stored, m.part)
-    return Pieces(m.attempt, tuple(found), mb, tuple(missing))
+    return tuple.__new__(Pieces, (m.attempt, tuple(found), mb, tuple(missing)))

@@ -76,8 +76,8 @@ def fetch(worker: Worker, attempt: TaskAttempt) -> None:
             continue
         maps = tuple(shuffle.queued.pop(source))
         if maps:
-            await_fetch(worker, attempt, source, PendingFetch(maps, worker.cluster.now_ns))
-            worker.send(source, Fetch(attempt.id, attempt.number, maps))
+            await_fetch(worker, attempt, source, tuple.__new__(PendingFetch, (maps, worker.cluster.now_ns, False)))
+            worker.send(source, tuple.__new__(Fetch, (attempt.id, attempt.number, maps)))
 
 
 def await_fetch(worker: Worker, attempt: TaskAttempt, source: str, fetching: PendingFetch) -> None:

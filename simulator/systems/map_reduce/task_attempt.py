@@ -107,7 +107,7 @@ class TaskAttempt:
 
     def view(self) -> Running:
         """The view of this attempt in the trace."""
-        return Running(self.phase, self.since_ns, self.from_ns, self.until_ns, self.shuffle.count)
+        return tuple.__new__(Running, (self.phase, self.since_ns, self.from_ns, self.until_ns, self.shuffle.count))
 
     def expected_end_ns(self) -> int:
         """The expected completion time at the current speed; 0 if unknown."""
@@ -115,7 +115,7 @@ class TaskAttempt:
 
     def progress(self) -> Progress:
         """The attempt's entry in a heartbeat."""
-        return Progress(self.id, self.reported_ns, self.stuck_ns)
+        return tuple.__new__(Progress, (self.id, self.reported_ns, self.stuck_ns))
 
     @property
     def is_map(self) -> bool:

@@ -5,6 +5,7 @@ from math import ceil
 from simulator.engine.actor import Node
 from simulator.engine.clock import S
 from simulator.engine.world import node_as
+from simulator.parts.records import without
 from simulator.systems.map_reduce import batched_shuffle, data_flow, elision, heartbeats, measures, phases, reading, serving, shuffle
 from simulator.systems.map_reduce.config import Config
 from simulator.systems.map_reduce.file_system import attempt_number
@@ -118,8 +119,9 @@ class Worker(Node[Config]):
 
     def heartbeat(self) -> Heartbeat:
         """A heartbeat that lists the running and completed attempts."""
-        running = tuple([attempt.progress() for attempt in self.attempts.values()])
-        return Heartbeat(self.epoch, self.born_ns, running, tuple([held.output for held in self._held.values()]), self._committed)
+        running = tuple([attempt.progress() for attempt in self.attempts.values()]) if self.attempts else ()
+        outputs = tuple([held.output for held in self._held.values()]) if self._held else ()
+        return tuple.__new__(Heartbeat, (self.epoch, self.born_ns, running, outputs, self._committed))
 
     def on_heartbeat_timeout(self) -> None:
         """Send a heartbeat and repeat pending requests, or suspend them if they carry no news."""
@@ -140,7 +142,7 @@ class Worker(Node[Config]):
     def send_request(self, attempt: TaskAttempt, dst: str, m: Request) -> None:
         """Send a request, and keep it for retries until the response arrives."""
         elision.resume(self)
-        attempt.request = PendingRequest(dst, m, self.cluster.now_ns)
+        attempt.request = tuple.__new__(PendingRequest, (dst, m, self.cluster.now_ns))
         self.send(dst, m)
 
     def on_kill(self, m: Kill, src: str) -> None:
@@ -155,7 +157,7 @@ class Worker(Node[Config]):
         del self.attempts[attempt.id]
         for name in ("mapped", "reduced", "report"):
             self.cancel_timer(name, attempt.id)
-        self.running = {id: running for id, running in self.running.items() if id != attempt.id}
+        self.running = without(self.running, attempt.id)
 
     def update_view(self, attempt: TaskAttempt) -> None:
         """Update the attempt in `running`. A new expected end goes into the next progress report."""
@@ -201,8 +203,10 @@ class Worker(Node[Config]):
         """The network time to transfer `mb` to or from another worker."""
         if other == self.id:
             return 0
-        near = self.peer(other).rack == self.rack
-        return round(mb / (self.options.network_mb_s if near else min(self.options.network_mb_s, self.options.rack_mb_s)) * S)
+        mb_s = self.options.network_mb_s
+        if self.options.rack_mb_s < mb_s and self.peer(other).rack != self.rack:
+            mb_s = self.options.rack_mb_s
+        return round(mb / mb_s * S)
 
     def do_pace(self, factor: float) -> None:
         """Action: set the slowdown factor."""
@@ -287,7 +291,7 @@ class Worker(Node[Config]):
         assert mapped is not None, "a map has run its function before it is done"
         self.drop(attempt)
         output = MapOutput(attempt.number, id, self.id, mapped.mb, mapped.pairs, mapped.records)
-        self._store_outputs({number: held for number, held in self._held.items() if number != attempt.number})
+        self._store_outputs(without(self._held, attempt.number))
         self._store_outputs({**self._held, attempt.number: StoredOutput(output, mapped.partitions)})
         measures.record_map(self, attempt.number, mapped, len(attempt.skip))
         self.send(self.master, MapDone(output))
@@ -315,11 +319,11 @@ class Worker(Node[Config]):
 
     def on_fetch(self, m: Fetch, src: str) -> None:
         """Read a reducer's partitions from the disk and send them."""
-        mb = serving.fetch_response(self, m).mb
-        if mb:
-            serving.begin(self, "sent", (src, m), src, mb)
+        response = serving.fetch_response(self, m)
+        if response.mb:
+            serving.begin(self, "sent", (src, m), src, response.mb)
         else:
-            self.send(src, serving.fetch_response(self, m))
+            self.send(src, response)
 
     def on_sent_timeout(self, about: tuple[str, Fetch]) -> None:
         """Finish sending partitions."""
