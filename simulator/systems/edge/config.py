@@ -191,7 +191,8 @@ class Tiers(NetworkOptions, title=N_("Network")):
         """Build the engine's network model, with separate parameters for each hop."""
         base = replace(super().law(), sized=size_of)
         hops = {("device", "site"): self.local, ("site", "region"): self.uplink, ("region", "cloud"): self.backbone}
-        return replace(base, between={way: self._for_hop(hop, base) for ends, hop in hops.items() for way in (ends, (ends[1], ends[0]))})
+        networks = {ends: self._for_hop(hop, base) for ends, hop in hops.items()}
+        return replace(base, between={way: network for ends, network in networks.items() for way in (ends, (ends[1], ends[0]))})
 
     def _for_hop(self, hop: LocalLink, base: Network) -> Network:
         delay_ns, extra = ns_from_ms(hop.delay_ms), base.delay

@@ -12,6 +12,7 @@ from simulator.systems.edge.endpoint import MqttEndpoint
 from simulator.systems.edge.messages import Disconnect, Result, Task
 from simulator.systems.edge.mqtt import client, delivery, elision
 from simulator.systems.edge.mqtt.session import Session, policy_of
+from simulator.systems.edge.outcomes import QUEUED
 from simulator.systems.edge.payloads import Command, Firmware, Message, Reading, Setpoint, Status
 from simulator.systems.edge.rollout import FIRST_FIRMWARE
 
@@ -23,11 +24,12 @@ UNTRACED = ("batch", "gaps_ns", "location", "tasks", "turns", "units")
 class Unit:
     """One physical device. Its firmware is in flash memory and survives every fault.
 
-    pending: the firmware being installed. free_ns: when its CPU becomes idle.
+    topic: that of its readings. pending: the firmware being installed. free_ns: when its CPU becomes idle.
     """
 
     number: int
     client: str
+    topic: str
     firmware: int = FIRST_FIRMWARE
     healthy: bool = True
     pending: Firmware | None = None
@@ -58,7 +60,7 @@ class Device(MqttEndpoint):
         super().begin()
         if not hasattr(self, "units"):
             number = int(self.id.partition("-")[2])
-            self.batch = [Unit(device, f"d{device}") for device in self.options.batch(number)]
+            self.batch = [Unit(device, f"d{device}", f"reading/d{device}") for device in self.options.batch(number)]
             self.units = {unit.client: unit for unit in self.batch}
             self.location = f"site-{number % self.options.sites.count}"
         self.site, self.devices, self.place = self.location, len(self.batch), ""
@@ -126,8 +128,8 @@ class Device(MqttEndpoint):
             delivery.publish(self, session, self._status(unit, True), 1)
 
     def _status(self, unit: Unit, online: bool) -> Message:
-        status = Status(unit.number, online, unit.firmware, unit.healthy)
-        return Message(f"status/{unit.client}", status, self.options.network.message_bytes, retain=True)
+        status = tuple.__new__(Status, (unit.number, online, unit.firmware, unit.healthy))
+        return Message(f"status/{unit.client}", status, self.options.network.message_bytes, 1, True)
 
     # Readings
 
@@ -140,18 +142,21 @@ class Device(MqttEndpoint):
         unit.readings += 1
         if unit.pending is not None or not unit.healthy:
             return
-        draw = self.uniform()
+        draw, observer, qos = self.uniform(), self.observer, options.qos
         alarm = draw < options.alarm_share
-        reading = Reading(unit.number, self.observer.next_serial(), self.cluster.now_ns, (300 - int(100 * draw)) / 10)  # 20 to 30 °C
-        self.observer.counts["made"] += 1
-        self.observer.outcomes.to_region.begin(reading, alarm)
-        message = Message("reading/" + unit.client, reading, options.size_bytes, options.qos, False, alarm)
-        delivery.publish(self, self.sessions[unit.client], message, options.qos)
-        elision.resume_if_congested(self, self.site)
+        celsius = (300 - int(100 * draw)) / 10  # 20 to 30
+        reading = tuple.__new__(Reading, (unit.number, observer.next_serial(), self.cluster.now_ns, celsius, 1))
+        observer.counts["made"] += 1
+        observer.outcomes.to_region.begin(reading, alarm, QUEUED)
+        message = tuple.__new__(Message, (unit.topic, reading, options.size_bytes, qos, False, alarm))
+        delivery.publish(self, self.sessions[unit.client], message, qos)
+        if observer.suspended:
+            elision.resume_if_congested(self, self.site)
 
     def _next(self, timer: str) -> Unit:
-        self.turns[timer] += 1
-        return self.batch[(self.turns[timer] - 1) % len(self.batch)]
+        turn = self.turns[timer]
+        self.turns[timer] = turn + 1
+        return self.batch[turn % len(self.batch)]
 
     # Roaming
 
@@ -210,9 +215,10 @@ class Device(MqttEndpoint):
         client.schedule_connect(self, self.sessions[name])
 
     def _update_firmware_fields(self) -> None:
-        self.firmware = max(unit.firmware for unit in self.batch)
-        self.updated = sum(unit.firmware == self.firmware > FIRST_FIRMWARE for unit in self.batch)
-        self.broken = sum(not unit.healthy for unit in self.batch)
+        versions = [unit.firmware for unit in self.batch]
+        self.firmware = max(versions)
+        self.updated = versions.count(self.firmware) if self.firmware > FIRST_FIRMWARE else 0
+        self.broken = [unit.healthy for unit in self.batch].count(False)
 
     # Tasks
 
@@ -222,7 +228,7 @@ class Device(MqttEndpoint):
         self.set_timer("task", self.gaps_ns["task"])
         self.place = placement.choose(options, self.costs, self.turns["task"])
         if self.costs:
-            self.costs = self.costs | {self.place: self.costs[self.place]._replace(tried=self.turns["task"])}
+            self.costs = self.costs | {self.place: placement.Cost(self.costs[self.place].ms, self.turns["task"])}
         operation = self.invoke("task", self.place)
         self.tasks[operation] = self.place, now_ns
         self.observer.counts[f"tasks_{self.place}"] += 1
@@ -230,7 +236,7 @@ class Device(MqttEndpoint):
             unit.free_ns = max(unit.free_ns, now_ns) + placement.work_ns(options, "device")
             self.set_timer("done", unit.free_ns - now_ns, operation)
             return
-        self.send(self.site, Task(operation, self.id, self.site, self.place, round(options.tasks.data_kb * 1000)))
+        self.send(self.site, tuple.__new__(Task, (operation, self.id, self.site, self.place, round(options.tasks.data_kb * 1000))))
         elision.resume_if_congested(self, self.site)
         self.set_timer("overdue", ns_from_s(options.tasks.give_up_s), operation)
 

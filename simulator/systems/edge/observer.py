@@ -57,10 +57,11 @@ class DataAges:
 
     def record(self, reading: Reading, now_ns: int) -> None:
         """Record the arrival of a reading."""
-        gain_ns = reading.made_ns - self.newest_ns[reading.device]
+        device, made_ns = reading.device, reading.made_ns
+        gain_ns = made_ns - self.newest_ns[device]
         if gain_ns > 0:
             self.moment_ns2 += gain_ns * now_ns
-            self.newest_ns[reading.device] = reading.made_ns
+            self.newest_ns[device] = made_ns
             self.total_ns += gain_ns
 
     def mean_ns(self, now_ns: int) -> float:
@@ -127,8 +128,8 @@ class Observer:
         if qos:
             counters.undelivered += 1
             self.undelivered[packet] = counters
-        if type(message.payload) is Reading:
-            self.outcomes.legs[role].hold(message.payload.serial, packet)
+        if type(payload := message.payload) is Reading:
+            self.outcomes.legs[role].hold(payload.serial, packet)
         return tuple.__new__(QueueEntry, (packet, qos, message))
 
     def dropped(self, role: str, counters: QueueCounters, entry: QueueEntry, cause: str) -> None:
@@ -139,8 +140,8 @@ class Observer:
 
     def released(self, role: str, entry: QueueEntry, cause: str = "") -> None:
         """Record that a node will not send `entry` again. `cause` is the outcome if the reading never arrives; see outcomes.py."""
-        if type(entry.message.payload) is Reading:
-            self.outcomes.legs[role].release(entry.message.payload.serial, entry.packet, role, cause)
+        if type(payload := entry.message.payload) is Reading:
+            self.outcomes.legs[role].release(payload.serial, entry.packet, role, cause)
 
     def window_lost(self, window: Iterable[list[Reading]]) -> None:
         """Record that a site has crashed with readings in its aggregation window."""

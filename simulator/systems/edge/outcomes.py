@@ -6,7 +6,7 @@ dropped only when its last copy is gone, and the loss is attributed to the copy 
 
 from collections import Counter, defaultdict
 from collections.abc import Container
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from simulator.systems.edge.payloads import Reading
 
@@ -29,8 +29,8 @@ class Tracked:
     readings: int
     alarm: bool
     loss: tuple[int, str]
-    outcome: str = ON_LINK
-    holders: set[int] = field(default_factory=set)
+    outcome: str
+    holders: set[int]
 
 
 class Leg:
@@ -49,11 +49,15 @@ class Leg:
         self.readings = defaultdict[str, int](int)  # twice as fast to update as a Counter
         self.alarms = defaultdict[str, int](int)
 
-    def begin(self, reading: Reading, alarm: bool) -> None:
-        """Start tracking a reading on this leg."""
-        serial = reading.serial
-        tracked = self._tracked[serial] = self.unheld[serial] = Tracked(reading.readings, alarm, self._default_loss)
-        self._count(tracked, 1)
+    def begin(self, reading: Reading, alarm: bool, outcome: str = ON_LINK) -> None:
+        """Start tracking a reading on this leg. It may begin as QUEUED if `hold` follows at once."""
+        serial, count = reading.serial, reading.readings
+        tracked = self._tracked[serial] = Tracked(count, alarm, self._default_loss, outcome, set())
+        if outcome == ON_LINK:
+            self.unheld[serial] = tracked
+        self.readings[outcome] += count
+        if alarm:
+            self.alarms[outcome] += count
 
     def hold(self, serial: int, holder: int) -> None:
         """Record that a node holds a copy. `holder` is unique among the copies of this reading."""
@@ -80,9 +84,12 @@ class Leg:
     def finish(self, serial: int) -> None:
         """Stop tracking a reading that has arrived or has been merged into an average."""
         tracked = self._tracked.pop(serial, None)
-        if tracked is not None:
-            self.unheld.pop(serial, None)
-            self._count(tracked, -1)
+        if tracked is None:
+            return
+        self.unheld.pop(serial, None)
+        self.readings[tracked.outcome] -= tracked.readings
+        if tracked.alarm:
+            self.alarms[tracked.outcome] -= tracked.readings
 
     def packet_ended(self, serial: int) -> None:
         """Record that a packet `in_transit` has been delivered or lost."""
@@ -107,11 +114,6 @@ class Leg:
             self.alarms[tracked.outcome] -= tracked.readings
             self.alarms[outcome] += tracked.readings
         tracked.outcome = outcome
-
-    def _count(self, tracked: Tracked, sign: int) -> None:
-        self.readings[tracked.outcome] += sign * tracked.readings
-        if tracked.alarm:
-            self.alarms[tracked.outcome] += sign * tracked.readings
 
 
 class Outcomes:

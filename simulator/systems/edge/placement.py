@@ -45,7 +45,7 @@ def choose(config: Config, costs: dict[str, Cost], number: int) -> str:
 def with_sample(cost: Cost, latency_ns: int) -> Cost:
     """Update `cost` with the latency of one more task."""
     ms = latency_ns / MS
-    return cost._replace(ms=round(ms if cost.ms is None else WEIGHT * ms + (1 - WEIGHT) * cost.ms, 3))
+    return Cost(round(ms if cost.ms is None else WEIGHT * ms + (1 - WEIGHT) * cost.ms, 3), cost.tried)
 
 
 def _hop_ms(config: Config, hop: LocalLink) -> float:

@@ -1,6 +1,9 @@
 """The region: the broker for all sites and the cloud, and the storage for readings."""
 
+from collections.abc import Callable
+from functools import lru_cache
 from math import ceil
+from operator import itemgetter
 
 from simulator.systems.edge.endpoint import CLOUD, MqttEndpoint
 from simulator.systems.edge.messages import Result, Task
@@ -14,6 +17,12 @@ STEPS = 8
 
 UNTRACED = ("unreported",)
 """Working state, held in slots and not traced."""
+
+
+@lru_cache
+def _quantiles(count: int) -> Callable[[list[int]], tuple[int, ...]]:
+    """A function that picks the bounds of the STEPS quantile intervals from `count` sorted values."""
+    return tuple if count <= STEPS else itemgetter(*[ceil(step * (count - 1) / STEPS) for step in range(STEPS + 1)])
 
 
 class Region(MqttEndpoint):
@@ -36,35 +45,41 @@ class Region(MqttEndpoint):
 
     def handle_message(self, message: Message, session: Session) -> None:
         """Store a reading, and route any message that may have subscribers."""
-        if isinstance(message.payload, Reading):
-            self._store(message.payload, message.urgent)
+        if isinstance(payload := message.payload, Reading):
+            self._store(payload, message.urgent)
             if "reading/#" not in self.broker.subscribers:
                 return
         broker.route(self, message)
 
     def _store(self, reading: Reading, alarm: bool) -> None:
-        observer, now_ns = self.observer, self.cluster.now_ns
-        if observer.reached[reading.serial] >= AT_REGION:
+        observer, now_ns, serial = self.observer, self.cluster.now_ns, reading.serial
+        if observer.reached[serial] >= AT_REGION:
             self.again += 1
             observer.counts["twice"] += 1
             return
-        observer.reached[reading.serial] = AT_REGION
+        observer.reached[serial] = AT_REGION
         observer.counts["arrived"] += reading.readings
-        observer.outcomes.to_region.finish(reading.serial)
+        observer.outcomes.to_region.finish(serial)
         if self.options.cloud.readings:
             observer.outcomes.to_cloud.begin(reading, alarm)
-        for made_ns in observer.summarised.pop(reading.serial, (reading.made_ns,)):
-            observer.delays_ns.append(now_ns - made_ns)
+        if serial in observer.summarised:
+            observer.delays_ns.extend([now_ns - made_ns for made_ns in observer.summarised.pop(serial)])
+        else:
+            observer.delays_ns.append(now_ns - reading.made_ns)
         observer.ages.record(reading, now_ns)
-        batch = reading.device % len(self.unreported)
-        self.unreported[batch] += 1
-        if self.unreported[batch] * STEPS * len(self.unreported) >= len(observer.ages.newest_ns):
-            self.unreported[batch] = 0
-            self.heard = self.heard | {f"device-{batch}": self._timestamps(batch)}
+        unreported = self.unreported
+        batch = reading.device % len(unreported)
+        if (unreported[batch] + 1) * STEPS * len(unreported) < len(observer.ages.newest_ns):
+            unreported[batch] += 1
+            return
+        unreported[batch] = 0
+        self.heard = heard = self.heard.copy()
+        heard[f"device-{batch}"] = self._timestamps(batch)
 
     def _timestamps(self, batch: int) -> tuple[int, ...]:
-        times = sorted(self.observer.ages.newest_ns[batch::len(self.unreported)])
-        return tuple(times) if len(times) <= STEPS else tuple(times[ceil(step * (len(times) - 1) / STEPS)] for step in range(STEPS + 1))
+        times = self.observer.ages.newest_ns[batch::len(self.unreported)]
+        times.sort()
+        return _quantiles(len(times))(times)
 
     def on_task(self, m: Task, src: str) -> None:
         """Forward a task to the cloud."""

@@ -95,16 +95,18 @@ class Site(MqttEndpoint):
     # Readings
 
     def _handle_reading(self, reading: Reading, message: Message, session: Session) -> None:
-        observer = self.observer
+        observer, serial = self.observer, reading.serial
         observer.counts["delivered"] += 1
-        known, observer.reached[reading.serial] = observer.reached[reading.serial], observer.reached[reading.serial] or AT_SITE
+        known = observer.reached[serial]
+        observer.reached[serial] = known or AT_SITE
         if message.urgent:
             self._handle_alarm(reading, session)
-        if message.urgent or not self.options.sites.summary_s:
+            self._forward(message)
+        elif not self.options.sites.summary_s:
             self._forward(message)
         elif not known:
             self.window.setdefault(message.topic, []).append(reading)
-            observer.outcomes.to_region.hold(reading.serial, IN_WINDOW)
+            observer.outcomes.to_region.hold(serial, IN_WINDOW)
 
     def _handle_alarm(self, alarm: Reading, session: Session) -> None:
         self.alarms += 1
@@ -118,23 +120,26 @@ class Site(MqttEndpoint):
         self._schedule_summary()
         window, self.window = self.window, {}
         for topic, readings in window.items():
-            tenths = sum(round(10 * reading.value) for reading in readings)
-            mean = Reading(readings[0].device, self.observer.next_serial(), max(reading.made_ns for reading in readings),
-                           round(tenths / len(readings) / 10, 2), len(readings))
+            tenths = sum([round(10 * reading.value) for reading in readings])
+            made_ns = [reading.made_ns for reading in readings]
+            mean = Reading(readings[0].device, self.observer.next_serial(), max(made_ns), round(tenths / len(readings) / 10, 2),
+                           len(readings))
             for reading in readings:
                 self.observer.outcomes.to_region.finish(reading.serial)
-            self.observer.summarised[mean.serial] = array("q", [reading.made_ns for reading in readings])
+            self.observer.summarised[mean.serial] = array("q", made_ns)
             self.observer.outcomes.to_region.begin(mean, False)
             self._forward(Message(topic, mean, self.options.readings.size_bytes, self.options.readings.qos, urgent=False))
 
     # Bridge
 
     def _forward(self, message: Message) -> None:
-        if message.qos > self.options.sites.qos:
-            message = replaced(message, {"qos": self.options.sites.qos})
-        if not self.bridge.held_bytes:
+        bridge, qos = self.bridge, message.qos
+        if qos and qos > self.options.sites.qos:
+            qos = self.options.sites.qos
+            message = replaced(message, {"qos": qos})
+        if not bridge.held_bytes:
             self.filling_ns = self.cluster.now_ns
-        delivery.publish(self, self.bridge, message, message.qos)
+        delivery.publish(self, bridge, message, qos)
         self.update_spool()
 
     def subscriptions(self, session: Session) -> tuple[tuple[str, ...], int]:
@@ -165,7 +170,8 @@ class Site(MqttEndpoint):
 
     def on_puback(self, m: Puback | Pubcomp, src: str) -> None:
         """Handle the acknowledgement and update the spool's fill level."""
-        super().on_puback(m, src)
+        if session := self.receive(m, src):
+            delivery.on_final_ack(self, session, m.packet)
         if self.spool or self.backlog_ns is not None:
             self.update_spool()
 

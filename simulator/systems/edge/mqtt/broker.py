@@ -50,33 +50,34 @@ def accept_next(node: MqttEndpoint) -> None:
         return
     node.knocking -= 1
     _accept(node, *node.broker.backlog.popleft())
-    if node.options.mqtt.connects_per_s:
-        node.set_timer("accept", ns_from_s(1 / node.options.mqtt.connects_per_s))
+    if rate := node.options.mqtt.connects_per_s:
+        node.set_timer("accept", ns_from_s(1 / rate))
 
 
 def _accept(node: MqttEndpoint, m: Connect, src: str) -> None:
-    if m.connection <= node.broker.latest.get(m.client, 0):
+    client, connection, options = m.client, m.connection, node.options.mqtt
+    if connection <= node.broker.latest.get(client, 0):
         return
-    node.broker.latest[m.client] = m.connection
-    options = node.options.mqtt
-    if m.client in node.sessions and node.sessions[m.client].open:  # session takeover
+    node.broker.latest[client] = connection
+    session = node.sessions.get(client)
+    if session is not None and session.open:  # session takeover
         if options.takeover_cancels_will and options.kept_sessions:
-            node.sessions[m.client].will = None
-        close(node, node.sessions[m.client])
-    present = m.client in node.sessions
-    if not present:
+            session.will = None
+        close(node, session)
+        session = node.sessions.get(client)
+    present = session is not None
+    if session is None:
         policy = policy_of(node, "newest", max_queued=inf if options.queue is None else options.queue)
-        node.sessions[m.client] = Session(m.client, False, src, policy)
-    session = node.sessions[m.client]
+        session = node.sessions[client] = Session(client, False, src, policy)
     session.will = m.will
-    begin_connection(node, session, m.connection)
+    begin_connection(node, session, connection)
     node.clients += 1
-    node.cancel_timer("expiry", m.client)
-    node.cancel_timer("will", m.client)
+    node.cancel_timer("expiry", client)
+    node.cancel_timer("will", client)
     node.save_session(session)
-    node.send(src, Connack(m.client, m.connection, present))
+    node.send(src, tuple.__new__(Connack, (client, connection, present)))
     delivery.resume(node, session)
-    if node.options.mqtt.keep_alive_s:
+    if options.keep_alive_s:
         check_keep_alive(node, session)
 
 
@@ -153,7 +154,9 @@ def on_subscribe(node: MqttEndpoint, session: Session, m: Subscribe) -> None:
     for topic_filter in m.filters:
         broker.subscribers.setdefault(topic_filter, {})[session.client] = m.qos
         level, _slash, rest = topic_filter.partition("/")
-        retained = broker.retained.get(level, {})
+        if level not in broker.retained:
+            continue
+        retained = broker.retained[level]
         for topic in retained if rest == "#" else [topic_filter] * (topic_filter in retained):
             delivery.publish(node, session, retained[topic], min(retained[topic].qos, m.qos))
 

@@ -25,7 +25,7 @@ def connect(node: MqttEndpoint, session: Session) -> None:
     """Start a connection attempt."""
     session.connection = node.observer.next_connection()
     session.attempts += 1
-    node.send(session.peer, Connect(session.client, session.connection, node.will(session)))
+    node.send(session.peer, tuple.__new__(Connect, (session.client, session.connection, node.will(session))))
     node.set_timer("connack", ns_from_s(node.options.reconnect.give_up_s), session.client)
 
 
@@ -48,8 +48,8 @@ def on_connack(node: MqttEndpoint, session: Session, m: Connack) -> None:
         subscribe(node, session)
     delivery.resume(node, session)
     node.connection_opened(session)
-    if node.options.mqtt.keep_alive_s:
-        node.set_timer("keep_alive", ns_from_s(node.options.mqtt.keep_alive_s), session.client)
+    if keep_alive_s := node.options.mqtt.keep_alive_s:
+        node.set_timer("keep_alive", ns_from_s(keep_alive_s), session.client)
 
 
 def subscribe(node: MqttEndpoint, session: Session) -> None:
@@ -65,10 +65,10 @@ def keep_alive(node: MqttEndpoint, session: Session) -> None:
     if session.pinged:
         node.abort_connection(session)
         return
-    interval_ns = ns_from_s(node.options.mqtt.keep_alive_s)
-    left_ns = min(session.sent_ns, session.received_ns) + interval_ns - node.cluster.now_ns
     if elision.try_suspend(node, session):
         return
+    interval_ns = ns_from_s(node.options.mqtt.keep_alive_s)
+    left_ns = (session.sent_ns if session.sent_ns < session.received_ns else session.received_ns) + interval_ns - node.cluster.now_ns
     if left_ns <= 0:
         session.pinged = True
         transmit(node, session, Pingreq)

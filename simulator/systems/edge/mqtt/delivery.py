@@ -30,13 +30,13 @@ SOCKET_NS = 100 * MS
 def publish(node: MqttEndpoint, session: Session, message: Message, qos: int) -> None:
     """Send `message` at this QoS, or queue it."""
     entry = node.observer.queued(node.role, session.counters, message, qos)
-    session.held_bytes += message.size
-    spool, policy = session.spool, session.policy
+    spool, policy, size = session.spool, session.policy, message.size
+    session.held_bytes += size
     if node.disk.fsync_ns:
         node.save_session(session)
     if not qos and not session.open and not node.options.mqtt.queue_qos_0:
         drop(node, session, entry, OFFLINE)
-    elif message.size > policy.max_bytes:  # larger than the whole spool
+    elif size > policy.max_bytes:  # larger than the whole spool
         _overflow(node, session, entry)
     elif session.held_bytes <= policy.max_bytes and _can_send_now(node, session, qos):
         _start_delivery(node, session, entry)
@@ -44,7 +44,8 @@ def publish(node: MqttEndpoint, session: Session, message: Message, qos: int) ->
         spool.put(entry)
         node.queued += 1
         _make_room(node, session)
-        flush(node, session)
+        if session.open:
+            flush(node, session)
 
 
 def flush(node: MqttEndpoint, session: Session) -> None:
@@ -60,13 +61,14 @@ def flush(node: MqttEndpoint, session: Session) -> None:
 
 def resume(node: MqttEndpoint, session: Session) -> None:
     """On a new connection, resend the unacknowledged packets in order, then send the queued messages."""
+    if not session.counters.enqueued:
+        return
     if missing := node.observer.missing(session.counters, chain(session.spool, session.in_flight.values())):
         node._missing = session.peer, missing
     for packet in session.in_flight:
         retransmit(node, session, packet)
     flush(node, session)
-    if session.counters.enqueued:
-        node.audit(session)
+    node.audit(session)
 
 
 def retransmit(node: MqttEndpoint, session: Session, packet: int) -> None:
@@ -91,7 +93,8 @@ def on_final_ack(node: MqttEndpoint, session: Session, packet: int) -> None:
     entry = session.in_flight.pop(packet, None)
     if entry is None:
         return
-    session.released.discard(packet)
+    if session.released:
+        session.released.discard(packet)
     if session.policy.resend_ns:
         node.cancel_timer("resend", (session.client, packet))
     _count_passed(session, entry)
@@ -126,8 +129,10 @@ def discard(node: MqttEndpoint, session: Session, cause: str = SESSION) -> None:
 def _can_send_now(node: MqttEndpoint, session: Session, qos: int) -> bool:
     """Whether a new message with this QoS can be sent immediately."""
     if not qos and node.options.mqtt.qos_0_skips_window:
-        return not session.spool.qos_0 and _is_writable(node, session)
-    return not session.spool.count and _has_room(node, session)
+        is_next = not session.spool.qos_0
+    else:
+        is_next = not session.spool.count and len(session.in_flight) < session.policy.max_in_flight
+    return is_next and session.open and (session is not node.bridge or _is_writable(node, session))
 
 
 def _has_room(node: MqttEndpoint, session: Session) -> bool:
@@ -157,7 +162,7 @@ def _start_delivery(node: MqttEndpoint, session: Session, entry: QueueEntry) -> 
 
 
 def _send(node: MqttEndpoint, session: Session, entry: QueueEntry, dup: bool) -> None:
-    packet, qos, message = entry
+    packet, qos, message = entry.packet, entry.qos, entry.message  # faster than unpacking a NamedTuple
     if type(message.payload) is Reading:
         node.observer.count_reading(node.role, entry, dup)
     transmit(node, session, Publish, (packet, qos, dup, message))

@@ -28,15 +28,17 @@ SLOW_LINK = 0.1
 
 def try_suspend(node: MqttEndpoint, session: Session) -> bool:
     """Suspend this client's pings if that is safe, and return whether it was. Called when its keep-alive timer fires."""
-    if node.role != "device" or node.options.batches == node.options.devices.count:
+    devices = node.options.devices
+    if node.role != "device" or devices.count <= devices.nodes:  # not a batch
         return False
-    if not (_is_healthy(node, session.peer) and _is_in_sync(node, session)):
+    delays_ns = _healthy_delays_ns(node, session.peer)
+    if delays_ns is None or not _is_in_sync(node, session):
         return False
     broker, other = _broker_side(node, session)
     if other is None or ("silence", session.client) not in broker.timers:  # the broker has crashed and not yet recovered
         return False
     now_ns, interval_ns = node.cluster.now_ns, ns_from_s(node.options.mqtt.keep_alive_s)
-    request_ns, response_ns = map(_delay_ns, round_trip(node, session.peer))
+    request_ns, response_ns = delays_ns
     if now_ns + request_ns >= other.received_ns + GRACE * interval_ns:  # the next ping would arrive too late
         return False
     broker_due_ns = broker.timers["silence", session.client].due_ns - broker.skew_ns
@@ -98,7 +100,8 @@ def resume_after_action(cluster: Cluster[Config]) -> None:
             if not sessions:
                 continue
             node, peer = _endpoint(cluster, name), next(iter(sessions.values())).peer
-            healthy = _is_healthy(node, peer) and all(cluster.nodes[end].skew_ns == skews_ns[end] for end in (name, peer))
+            same_clocks = all(cluster.nodes[end].skew_ns == skews_ns[end] for end in (name, peer))
+            healthy = _healthy_delays_ns(node, peer) is not None and same_clocks
             if not healthy or cluster.stale:  # stale: a message was dropped or delayed
                 for session in [session for session in sessions.values() if not (healthy and _is_in_sync(node, session))]:
                     resume(node, session)
@@ -116,19 +119,21 @@ def _restore_packet(link: Link, sender: Session, receiver: Session, kind: type[P
     put_in_flight(link, kind(sender.client, sender.connection, sender.last_sent), arrives_ns)
 
 
-def _is_healthy(node: MqttEndpoint, peer: str) -> bool:
-    """Whether pings between the two nodes are certain to arrive in time."""
-    ends, links = (node, node.cluster.nodes[peer]), round_trip(node, peer)
-    if not all(is_responsive(end) and is_punctual(end) and not end.disk.fsync_ns for end in ends):
-        return False
-    if not all(is_reliable(link) and is_ordered(link) and not link.altered for link in links):
-        return False
-    return max(map(_delay_ns, links)) <= _limit_ns(node) and not _is_congested(node, peer)
+def _healthy_delays_ns(node: MqttEndpoint, peer: str) -> tuple[int, int] | None:
+    """The delays of a ping and of its response, or None if they are not certain to arrive in time."""
+    to_broker, to_client = round_trip(node, peer)
+    for link in (to_broker, to_client):
+        end = link.sender
+        if not (is_responsive(end) and is_punctual(end) and is_reliable(link) and is_ordered(link)) or end.disk.fsync_ns or link.altered:
+            return None
+    request_ns, response_ns, limit_ns = _delay_ns(to_broker), _delay_ns(to_client), _limit_ns(node)
+    return None if request_ns > limit_ns or response_ns > limit_ns or _is_congested(node, peer) else (request_ns, response_ns)
 
 
 def _is_congested(node: MqttEndpoint, peer: str) -> bool:
     to_broker, to_client = round_trip(node, peer)
-    return bool(max(to_broker.last_ns, to_client.last_ns) - node.cluster.now_ns > _limit_ns(node))
+    last_ns: int = to_broker.last_ns if to_broker.last_ns > to_client.last_ns else to_client.last_ns
+    return last_ns - node.cluster.now_ns > _limit_ns(node)
 
 
 def _limit_ns(node: MqttEndpoint) -> float:

@@ -7,6 +7,7 @@ timer: then the connection continues across the gap.
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from functools import lru_cache
 from math import inf
 from typing import TYPE_CHECKING
 
@@ -37,9 +38,14 @@ class Policy:
     newest_first: bool = False
 
 
+_shared_policy = lru_cache(typed=True)(Policy)
+"""Thousands of sessions have the same policy, and a frozen dataclass is slow to build."""
+
+
 def policy_of(node: MqttEndpoint, drop: str, max_queued: float = inf, max_bytes: float = inf, newest_first: bool = False) -> Policy:
     """The policy of a queue on `node`."""
-    return Policy(node.options.mqtt.in_flight, ns_from_s(node.options.mqtt.resend_s or 0), drop, max_queued, max_bytes, newest_first)
+    options = node.options.mqtt
+    return _shared_policy(options.in_flight, ns_from_s(options.resend_s or 0), drop, max_queued, max_bytes, newest_first)
 
 
 @dataclass(slots=True, eq=False)
@@ -83,11 +89,12 @@ class Session:
 
 def transmit(node: MqttEndpoint, session: Session, kind: type[Sequenced], fields: tuple[object, ...] = ()) -> None:
     """Send the next packet on the connection. `fields` are those after the sequence number."""
+    now_ns = node.cluster.now_ns
     if session.pings is not None:
-        session.pings.advance(node.cluster.now_ns)
-    session.last_sent += 1
-    session.sent_ns = node.cluster.now_ns
-    header = session.client, session.connection, session.last_sent
+        session.pings.advance(now_ns)
+    session.last_sent = number = session.last_sent + 1
+    session.sent_ns = now_ns
+    header = session.client, session.connection, number
     node.send(session.peer, tuple.__new__(kind, header + fields))
 
 
