@@ -136,7 +136,7 @@ class Hunt:
     def _closing(self) -> list[str]:
         if self.violation:
             faults = "only this schedule" if self.schedule else "no faults"
-            minimal = [f"With {faults}: {self.minimal_violation}"] if self.minimal_violation else []
+            minimal = [f"With {faults}: {self.minimal_violation}"] if self.minimal_violation not in (None, self.violation) else []
             return [*minimal, f"To reproduce it, repeat the hunt with first_seed={self.violation.seed}, seeds=1."]
         missed = [str(row["key"]) for row in self.table if row["kind"] == "coverage check" and not row["seeds"]]
         return [f"Coverage checks that no seed reached: {', '.join(missed)}."] if missed else []

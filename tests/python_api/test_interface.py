@@ -90,6 +90,11 @@ def test_the_reference_names_every_function_argument_and_attribute():
     assert names - internal - set(re.findall(r"\w+", " ".join(re.findall(r"`([^`]+)`", text)))) == set()
 
 
+def test_the_guide_shows_a_real_failure():
+    found = distviz.hunt("two_phase_commit", {"duration_s": 1, "faulty": "forgets_too_early"}, seeds=200, stop_at_first=True, jobs=1)
+    assert blocks(page("guides/python.md"), "text") == [f"{found!r}\n"]
+
+
 def test_the_guides_examples_run(python, tmp_path):
     (tmp_path / "access.log").write_text("".join(
         f'10.0.0.1 - - [17/May/2015:10:05:{number // 2:02} +0000] "GET / HTTP/1.1" 200 10 "-" "-" 0.0{number % 7 + 1}0\n'
