@@ -18,8 +18,9 @@ from math import floor
 from types import GenericAlias
 
 from simulator.engine import chance
-from simulator.engine.rows import pack_with_tail
-from simulator.engine.timers import cancel_timer, clock_of, set_timer
+from simulator.engine.clock import MAX_NS
+from simulator.engine.rows import CANCELLED, FATE, IN_FLIGHT, SIZE, TIMER, pack, pack_with_tail
+from simulator.engine.timers import Timer, arm, clock_of, new_tuple, timer_kind
 
 
 class Crashed(Exception):
@@ -85,8 +86,39 @@ class Node:
         for dst in to:
             self.send(dst, m)
 
-    set_timer = set_timer
-    cancel_timer = cancel_timer
+    def set_timer(self, name: str, after_ns: int, about=None) -> None:
+        """Have on_<name>_timeout called after `after_ns` of this node's own clock. A timer of the same name and `about` is replaced."""
+        cluster, timers, key = self.cluster, self.timers, (name, about)
+        now_ns = cluster.now_ns
+        if key in timers:
+            event = timers.pop(key).event
+            cluster.rows[(event - cluster.base) * SIZE + FATE] = CANCELLED
+            if cluster.ends is not None:
+                cluster.ends[event] = now_ns
+        if self.drift_ppm or type(after_ns) is not int or not 0 <= after_ns <= MAX_NS:
+            arm(self, key, clock_of(self) + after_ns)
+            return
+        # The rest is `timers._put`, written out: a call would add a fifth to the time.
+        try:
+            kind, handler = self.kinds.timers[name]
+        except KeyError:
+            kind, handler = timer_kind(self, name)
+        event, at_ns, index = cluster.next_event, now_ns + after_ns, self.index
+        cluster.next_event = event + 1
+        cluster.others += 1
+        cluster.rows += pack(now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER)
+        cluster.bodies.append(about)
+        timers[key] = new_tuple(Timer, (at_ns + self.skew_ns, event))
+        heappush(cluster.heap, (at_ns, event, self, key, handler))
+
+    def cancel_timer(self, name: str, about=None) -> None:
+        """Forget the timer, if it is set."""
+        timer = self.timers.pop((name, about), None)
+        if timer is not None:
+            cluster, event = self.cluster, timer.event
+            cluster.rows[(event - cluster.base) * SIZE + FATE] = CANCELLED
+            if cluster.ends is not None:
+                cluster.ends[event] = cluster.now_ns
 
     def persist(self, *fields: str, force: bool = True, then: str = "", about=None) -> None:
         """Write `fields` (all durable ones where none is named) to the disk.

@@ -3,7 +3,7 @@
 A Run lasts at most 90 simulated days, so that a JavaScript number holds any time exactly.
 """
 
-from collections.abc import Callable
+from functools import lru_cache
 
 US = 1_000
 MS = 1_000_000
@@ -16,25 +16,16 @@ NEVER = 2**63 - 1
 """Later than any event: the time of what is not scheduled."""
 
 
-class _Converted(dict):
-    """Amounts of a unit -> nanoseconds. Handlers convert the same few options again and again, and this is twice as fast as lru_cache."""
-
-    def __init__(self, unit_ns: int):
-        super().__init__()
-        self._unit_ns = unit_ns
-
-    def __missing__(self, amount: float) -> int:
-        if len(self) >= 4096:
-            self.clear()
-        found = self[amount] = round(amount * self._unit_ns)
-        return found
+@lru_cache(maxsize=4096)  # handlers convert the same few options again and again
+def ns_from_ms(ms: float) -> int:
+    """Whole nanoseconds nearest to `ms` milliseconds (ties to even, as `round` does)."""
+    return round(ms * MS)
 
 
-ns_from_ms: Callable[[float], int] = _Converted(MS).__getitem__
-"""Whole nanoseconds nearest to so many milliseconds (ties to even, as `round` does)."""
-
-ns_from_s: Callable[[float], int] = _Converted(S).__getitem__
-"""Whole nanoseconds nearest to so many seconds."""
+@lru_cache(maxsize=4096)
+def ns_from_s(seconds: float) -> int:
+    """Whole nanoseconds nearest to `seconds`."""
+    return round(seconds * S)
 
 
 def text_s(at_ns: int) -> str:

@@ -13,7 +13,7 @@ from types import GenericAlias
 from simulator.engine.actor import Crashed, Node, snake
 from simulator.engine.agenda import BIRTH, Interrupted, Kinds, Later
 from simulator.engine.chance import dice
-from simulator.engine.disk import Disk, persist
+from simulator.engine.disk import Disk, write_fields
 from simulator.engine.ledger import Ledger
 from simulator.engine.network import Link, Network
 from simulator.engine.rows import (
@@ -287,7 +287,7 @@ class Cluster(Ledger):
             self.settled(event, fate)
         return event
 
-    persist = persist
+    persist = write_fields
 
     def later(self, at_ns: int, run) -> None:
         """Have the engine itself do something: run() at `at_ns`."""

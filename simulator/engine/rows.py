@@ -14,6 +14,7 @@ KIND = 24  # its low byte: a system has at most 256 messages and 256 timers
 FATE = 26
 WHAT = 27
 pack = ROW.pack
+pack_head = Struct("<qqi").pack
 pack_tail = Struct("<HHHBB").pack
 pack_with_tail = Struct("<qqi8s").pack
 """A row from its first three columns and the others as `pack_tail` has packed them."""

@@ -13,7 +13,7 @@ class History:
     """acknowledged: shard -> file -> stamp of the newest write that was acknowledged. charge: shard -> (epoch, node) of who serves it in
     the newest epoch so far. given_up: shards all of whose owners were given up, for whose files nobody vouches. blocks: node -> what it held."""
 
-    def __init__(self, shards: int):
+    def __init__(self, shards: int = 0):
         self.fields = [f"_s{number}" for number in range(shards)]
         self.acknowledged: dict[int, dict[str, tuple]] = {}
         self.charge: dict[int, tuple[int, str]] = {}
