@@ -21,6 +21,10 @@ def plain(value, known: dict | None = None):
     kind = type(value)
     if kind in SCALARS:
         return value
+    if (kind is dict or kind is tuple) and not value:
+        return {} if kind is dict else []
+    if known is not None and kind is not dict and kind is not tuple and id(value) in known:
+        return known[id(value)]
     if kind is dict or isinstance(value, dict):
         return {key if type(key) is str else named(key): inner if type(inner) in SCALARS else plain(inner, known)
                 for key, inner in value.items()}
@@ -48,9 +52,9 @@ def _record(value, known: dict | None) -> dict:
             known = None
     told = {name: inner if type(inner) in SCALARS else plain(inner, known) for name, inner in zip(value._fields, value)}
     if known is not None:
-        if len(known) >= REMEMBERED:
+        if len(known) >= 2 * REMEMBERED:
             known.clear()
-        known[key] = told
+        known[key] = known[id(value)] = told  # `key` keeps the value alive, so no other can get its id
     return told
 
 

@@ -167,7 +167,11 @@ def past(world) -> Past:
 
 def ended(world) -> tuple:
     """(the operation, Ended) where one has just ended well, else (the operation, None)."""
-    found, operation = world.ghost.get("store") or past(world), world.operation
+    try:
+        found = world.ghost["store"]
+    except KeyError:
+        found = past(world)
+    operation = world.operation
     if found.looked_at is not operation or found.outcome != operation.outcome:  # several properties ask about one
         found.look(world)
     return operation, found.told
@@ -183,9 +187,12 @@ def owners(world, key: str) -> list:
 
 def divergent(world) -> int:
     """Keys of which replicas that are to keep them, and are up or paused, hold different things."""
+    stores = [node.store for node in world.playing["replica"]]
+    if stores.count(stores[0]) == len(stores):
+        return 0
     keys, count = {}, 0
-    for node in world.playing["replica"]:
-        keys |= node.store
+    for store in stores:
+        keys |= store
     for key in keys:
         states = [node.store.get(key) for node in owners(world, key) if node.state in RUNNING]
         count += len(states) > 1 and states.count(states[0]) < len(states)

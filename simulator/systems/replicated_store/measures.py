@@ -43,8 +43,8 @@ def stale_reads(world) -> int | None:
 
 def known_divergent(world) -> int | None:
     """None while fewer than two of several replicas are running: there is nothing to compare."""
-    replicas = world.of("replica")
-    return divergent(world) if sum(node.state in RUNNING for node in replicas) >= min(2, len(replicas)) else None
+    running = [node.state in RUNNING for node in world.playing["replica"]]
+    return divergent(world) if all(running) or sum(running) >= 2 else None
 
 
 def _between_transactions(world) -> list[tuple]:
@@ -95,5 +95,5 @@ GAUGES = {
     "stale": (N_("Stale reads so far"), "", stale_reads),
     "refused": (N_("Rejected or timed out so far"), "", lambda world: past(world).counts["refused"]),
     "divergent": (N_("Divergent keys"), "", known_divergent),
-    "up": (N_("Replicas up"), "", lambda world: sum(node.state == "up" for node in world.of("replica"))),
+    "up": (N_("Replicas up"), "", lambda world: [node.state for node in world.playing["replica"]].count("up")),
 }

@@ -117,9 +117,11 @@ def gauges() -> dict[str, tuple]:
 
 
 def _dispatched(name: str) -> Callable:
+    by_design = {design.name: design.gauges[name][2] for design in designs().values() if name in design.gauges}
+
     def measure(world) -> float:
-        own = design_of(world.options).gauges.get(name)
-        value = own[2](world) if own else None
+        own = by_design.get(world.options.design.name)
+        value = own(world) if own else None
         return NAN if value is None else value
     return measure
 

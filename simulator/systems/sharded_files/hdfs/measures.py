@@ -13,6 +13,8 @@ CHANGES = ("create", "write", "append", "delete")
 def leader(world):
     """The active name node that is up; else the one that was active last, as it was; else the first one."""
     names = [world.nodes[id] for id in world.roster["name_node"]]
+    if names[0].active and names[0].state == "up":
+        return names[0]
     return min(names, key=lambda node: (not node.active, node.state != "up"))
 
 
