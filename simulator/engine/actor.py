@@ -139,11 +139,13 @@ class Node:
 
     def invoke(self, f: str, key=None, value=None) -> int:
         """As a client, begin operation `f`; the number that `complete` takes."""
-        return self.cluster.invoke(self, f, key, value)
+        cluster = self.cluster
+        return cluster.telling.invoke(cluster, self, f, key, value)
 
     def complete(self, operation: int, outcome: str, result=None) -> None:
         """The operation is over: "ok", "fail" (it did not happen) or "info" (nobody knows)."""
-        self.cluster.complete(operation, outcome, result)
+        cluster = self.cluster
+        cluster.telling.complete(cluster, operation, outcome, result)
 
     def lacks(self, rule: str) -> bool:
         """Whether this rule is missing: the option `faulty` names it. Ask only where the rule would forbid what is done now.

@@ -14,7 +14,7 @@ class Interrupted(Exception):
 
 def interrupt(cluster) -> None:
     """Have `cluster.run` raise Interrupted before the next event."""
-    heappush(cluster.heap, (cluster.now_ns, -1, Later(None), None, None))
+    heappush(cluster.heap, (cluster.now_ns, -1, LATER, None, None))
 
 
 def starting(world) -> list[str]:
@@ -43,3 +43,7 @@ class Later:
 
     def __init__(self, run):
         self.run = run
+
+
+LATER = Later(None)
+"""Marks an entry of the heap whose handler the engine calls without a node or a message."""

@@ -1,7 +1,7 @@
 """The actor kernel: an event loop over nodes, links and timers, and the record of what caused what.
 
 The heap holds (time, event's number, what, message or key, handler), where `what` is the message's link, the node
-whose timer of that key it is, or a Later: equal times run in the order in which they were scheduled. Nothing is ever
+whose timer of that key it is, or LATER: equal times run in the order in which they were scheduled. Nothing is ever
 searched or removed in the heap: what became void is noticed when its time comes.
 
 Semantics of faults are in faults.py; this file keeps them.
@@ -11,13 +11,13 @@ from heapq import heappop, heappush
 from types import GenericAlias
 
 from simulator.engine.actor import Crashed, Node, snake
-from simulator.engine.agenda import BIRTH, Interrupted, Kinds, Later
+from simulator.engine.agenda import BIRTH, LATER, Interrupted, Kinds
 from simulator.engine.chance import dice
 from simulator.engine.disk import Disk, write_fields
 from simulator.engine.ledger import Ledger
 from simulator.engine.network import Link, Network
 from simulator.engine.rows import (
-    ACTION, CUT, DELIVERED, DOWN, ENGINE, FATE, IN_FLIGHT, LOST, OUTSIDE, ROW, SIZE, START, WAITING, pack_with_tail)
+    ACTION, CUT, DELIVERED, DOWN, FATE, IN_FLIGHT, LOST, OUTSIDE, ROW, SIZE, START, WAITING, pack_with_tail)
 from simulator.engine.telling import Telling
 from simulator.engine.timers import Timer
 
@@ -189,13 +189,13 @@ class Cluster(Ledger):
 
     def _special(self, at: int, event: int, what, m, handler) -> None:
         """An event that is neither a plain delivery nor a plain timer."""
-        if type(what) is Later:
+        if what is LATER:
             if event < 0:
                 self.events -= 1  # an interruption is not an event
                 raise Interrupted
             self.now_ns, self.event = at, event
             self.rows[(event - self.base) * SIZE + FATE] = DELIVERED
-            return what.run()
+            return handler()
         worked = self.worked.pop(event, None)  # whatever becomes of it now, it waits no longer
         if self._void(at, event):
             return
@@ -291,8 +291,7 @@ class Cluster(Ledger):
 
     def later(self, at_ns: int, run) -> None:
         """Have the engine itself do something: run() at `at_ns`."""
-        event = self.row(at_ns, OUTSIDE, OUTSIDE, 0, ENGINE)
-        heappush(self.heap, (at_ns, event, Later(run), None, None))
+        heappush(self.heap, (at_ns, self.engine_row(at_ns), LATER, None, run))
 
     def note(self, node: Node, template: str, values: dict) -> None:
         """See Node.note."""

@@ -36,10 +36,11 @@ def _entries(before: object, after: dict[object, object]) -> Edit:
     if not after or type(before) is not dict or not before:
         return WHOLE, after
     pairs: Iterable[tuple[object, object]] = after.items()
-    if len(after) > MANY:
-        same_keys = len(before) == len(after) and [*before] == [*after]
+    size = len(after)
+    if size > MANY:
+        same_keys = len(before) == size and [*before] == [*after]
         pairs = compress(pairs, map(is_not, after.values(), before.values() if same_keys else map(before.get, after, repeat(_NOTHING))))
-    came, kept = [], len(after)
+    came, kept = [], size
     for key, value in pairs:
         if key not in before:
             came.append((key, value))
@@ -47,12 +48,16 @@ def _entries(before: object, after: dict[object, object]) -> Edit:
         elif before[key] is not value and before[key] != value:
             came.append((key, value))
     logs = came and type(came[0][1]) is Log
-    if len(came) == len(after) and not logs:
+    if len(came) == size and not logs:
         return WHOLE, after
     gone: tuple[object, ...] = ()
-    if kept + 1 == len(before):  # the usual case is one key, often the first
-        gone = (next(filterfalse(after.__contains__, before)),)
-    elif kept < len(before):
+    missing = len(before) - kept
+    if missing == 1:  # the usual case is one key, often the first
+        for key in before:
+            if key not in after:
+                gone = (key,)
+                break
+    elif missing:
         gone = tuple(filterfalse(after.__contains__, before))
     return _logs(before, came, gone) if logs else (ENTRIES, (gone, tuple(came)))
 

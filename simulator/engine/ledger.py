@@ -2,8 +2,10 @@
 
 from dataclasses import dataclass
 
-from simulator.engine.rows import AT, CUT, DELIVERED, DOWN, DROPPED, FATE, IN_FLIGHT, LOST, MESSAGE, SIZE, WAITING, WHAT, pack
+from simulator.engine.rows import (
+    AT, CUT, DELIVERED, DOWN, DROPPED, ENGINE, FATE, IN_FLIGHT, LOST, MESSAGE, OUTSIDE, SIZE, WAITING, WHAT, pack, pack_tail, pack_with_tail)
 
+ENGINE_TAIL = pack_tail(OUTSIDE, OUTSIDE, 0, IN_FLIGHT, ENGINE)
 COUNTED = {DELIVERED: "delivered", LOST: "lost", CUT: "cut", DOWN: "down", DROPPED: "dropped"}
 
 
@@ -50,6 +52,15 @@ class Ledger:
         self.next_event = event + 1
         self.others += what != MESSAGE
         self.rows += pack(self.now_ns, at_ns, self.event if cause is None else cause, src, dst, kind, IN_FLIGHT, what)
+        self.bodies.append(None)
+        return event
+
+    def engine_row(self, at_ns: int) -> int:
+        """A new row for something that the engine does itself; its number."""
+        event = self.next_event
+        self.next_event = event + 1
+        self.others += 1
+        self.rows += pack_with_tail(self.now_ns, at_ns, self.event, ENGINE_TAIL)
         self.bodies.append(None)
         return event
 

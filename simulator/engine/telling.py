@@ -82,9 +82,9 @@ class Telling:
         """Note which fields of `node` changed, and ask the properties that watch them. handler: the one that has run, if known."""
         state, seen, changes, names = node.__dict__, node.seen, self._changes, ()
         try:
-            for name, recorded in self._usual[node].by_handler[handler]:
+            for name, alone, recorded in self._usual[node].by_handler[handler]:
                 if state[name] is not seen[name] and (value := state[name]) != (old := seen[name]):
-                    names += (name,)
+                    names += alone
                     seen[name] = value
                     if not recorded:
                         continue

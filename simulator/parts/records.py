@@ -7,14 +7,20 @@ Record = TypeVar("Record", bound=NamedTuple)
 Key = TypeVar("Key", bound=Hashable)
 Value = TypeVar("Value")
 
+_new = tuple.__new__
+_places: dict[type, dict[str, int]] = {}
+"""For each class of records, the position of each field."""
+
 
 def replaced(record: Record, changes: Mapping[str, object]) -> Record:
     """The same as `record._replace(**changes)`, in a third of the time."""
     kind, values = type(record), [*record]
-    names = kind._fields
+    places = _places.get(kind)
+    if places is None:
+        places = _places[kind] = {name: place for place, name in enumerate(kind._fields)}
     for name in changes:
-        values[names.index(name)] = changes[name]
-    return tuple.__new__(kind, values)
+        values[places[name]] = changes[name]
+    return _new(kind, values)
 
 
 def without(entries: dict[Key, Value], key: Key) -> dict[Key, Value]:

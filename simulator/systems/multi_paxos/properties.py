@@ -14,6 +14,9 @@ from simulator.systems.multi_paxos.config import quorum
 from simulator.systems.multi_paxos.messages import NOOP
 from simulator.systems.multi_paxos.server import Server
 
+NONE: dict = {}
+"""No votes, or no decided slots. Never modified."""
+
 
 class After(NamedTuple):
     """What one server that executes the slots in order holds after one of them."""
@@ -42,14 +45,14 @@ class History:
     def see(self, node) -> None:
         """Take note of what `node` has accepted (as its disk holds it) and knows to be decided."""
         self.holds, self.log = holds, log = node.disk.holds, node.log
-        votes = holds.get("accepted") or {}
-        before = self.seen_votes.get(node.id, {})
+        votes = holds.get("accepted") or NONE
+        before = self.seen_votes.get(node.id, NONE)
         if votes is not before:
             self.seen_votes[node.id] = votes
             for slot, vote in votes.items():
                 if before.get(slot) is not vote:
                     self._vote(node.id, slot, vote)
-        before = self.seen_logs.get(node.id, {})
+        before = self.seen_logs.get(node.id, NONE)
         if log is not before:
             self.seen_logs[node.id] = log
             for slot in filterfalse(before.__contains__, log):
@@ -86,8 +89,12 @@ class History:
 
 def history(world) -> History:
     """The history, with what the node of this event has added."""
-    found, node = world.ghost.get("history") or _history(world), world.node
-    if node.role == "server" and (node.log is not found.log or node.disk.holds is not found.holds):  # several ask about one event
+    try:
+        found = world.ghost["history"]
+    except KeyError:
+        found = _history(world)
+    node = world.node
+    if isinstance(node, Server) and (node.log is not found.log or node.disk.holds is not found.holds):  # several ask about one event
         found.see(node)
     return found
 
@@ -114,7 +121,7 @@ def promise_kept(world):
     node, past = world.node, world.ghost.get("history") or _history(world)
     if not isinstance(node, Server):
         return None
-    kept, known, fresh = past.promised, past.voted, []
+    kept, known, broken = past.promised, past.voted, None
     if past.counted.get(node.id) is not node.promises:
         past.counted[node.id] = node.promises
         for acceptor in node.promises:
@@ -123,12 +130,10 @@ def promise_kept(world):
     for slot, vote in node.accepted.items():
         if (one := (node.id, slot, vote)) not in known:
             known.add(one)
-            fresh.append(one)
-    for _id, slot, vote in fresh:
-        if lower(vote.ballot, kept.get(node.id)):
-            return Breach(N_("{node} voted in slot {slot} with ballot {ballot} after promising ballot {promised}."),
-                          node=node.id, slot=slot, ballot=str(vote.ballot), promised=str(kept[node.id]))
-    return None
+            if broken is None and lower(vote.ballot, kept.get(node.id)):
+                broken = Breach(N_("{node} voted in slot {slot} with ballot {ballot} after promising ballot {promised}."),
+                                node=node.id, slot=slot, ballot=str(vote.ballot), promised=str(kept[node.id]))
+    return broken
 
 
 @always(N_("In-order execution: a command is executed only after all earlier slots are decided."), watch=("applied",))

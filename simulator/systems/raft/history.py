@@ -155,6 +155,7 @@ class History:
 
 def history(world) -> History:
     """The history of this run so far."""
-    if "raft" not in world.ghost:
-        world.ghost["raft"] = History()
-    return world.ghost["raft"]
+    try:
+        return world.ghost["raft"]
+    except KeyError:
+        return world.ghost.setdefault("raft", History())

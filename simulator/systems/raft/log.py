@@ -41,9 +41,12 @@ def entry_at(snapshot: Snapshot, log: Log, index: int) -> Entry | None:
 def following(snapshot: Snapshot, log: Log, index: int, at_most: int) -> tuple[Entry, ...]:
     """Up to `at_most` entries after `index`."""
     place = index - snapshot.last_index
-    if type(log) is Log and place >= log.size:  # a heartbeat
+    if type(log) is not Log or place < 0:
+        return log[place:place + at_most]
+    if place >= log.size:  # a heartbeat
         return ()
-    return log[place:place + at_most]
+    end = place + at_most if place + at_most < log.size else log.size
+    return tuple(log.items[log.start + place:log.start + end])
 
 
 def rest(snapshot: Snapshot, log: Log, index: int) -> Log:

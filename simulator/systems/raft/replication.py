@@ -1,13 +1,17 @@
 """Log replication (paper, 5.3), the commit rule (5.4.2), and the rounds of heartbeats that prove who leads."""
 
+from operator import attrgetter
+
 from simulator.engine.clock import ns_from_ms
 from simulator.engine.words import N_
 from simulator.systems.raft import log as logs
-from simulator.systems.raft.election import LEADER
+from simulator.systems.raft.election import FOLLOWER, LEADER
 from simulator.systems.raft.messages import NO_OP, AppendEntries, AppendEntriesReply, Command, InstallSnapshot
 
 ROUNDS_KEPT = 64
 """Rounds without an answer of which the leader remembers when they began."""
+
+_kind_of_command = attrgetter("command.f")
 
 
 class Replication:
@@ -63,8 +67,8 @@ class Replication:
 
     def begin_rounds(self) -> None:
         """A new leader has heard of nobody yet."""
-        self._round, self._began, self._answered, self._asked, self._proved = 0, {}, {}, (), 0
-        self._lease_ns, self._led_since_ns = None, self.clock()
+        self._round, self._began, self._answered, self._asked, self._proved = 0, {}, {}, set(), 0
+        self._lease_ns, self._led_since_ns, self._proved_among = None, self.clock(), None
 
     def stop_leading(self) -> None:
         """What only leaders have is gone; who waits for it will ask again."""
@@ -81,8 +85,7 @@ class Replication:
     def replicate(self, peer: str) -> None:
         """Send what `peer` lacks: entries, none (a heartbeat), or the snapshot where the entries are gone."""
         asked_again = peer in self._asked
-        if not asked_again:
-            self._asked += (peer,)
+        self._asked.add(peer)
         before = self.next_index[peer] - 1
         term = logs.term_at(self.snapshot, self.log, before)
         if term is None:
@@ -109,14 +112,13 @@ class Replication:
 
     def matched(self, peer: str, index: int, round: int) -> None:
         """The log of `peer` is the same as this leader's up to `index`."""
-        has_more = index > self.match_index[peer]
+        match = self.match_index[peer]
+        has_more = index > match
         if has_more:
-            self.match_index = {**self.match_index, peer: index}
-        if self.next_index[peer] <= self.match_index[peer]:
-            self.next_index = {**self.next_index, peer: self.match_index[peer] + 1}
-        if peer in self._asked:
-            place = self._asked.index(peer)
-            self._asked = self._asked[:place] + self._asked[place + 1:]
+            self.match_index, match = {**self.match_index, peer: index}, index
+        if self.next_index[peer] <= match:
+            self.next_index = {**self.next_index, peer: match + 1}
+        self._asked.discard(peer)
         self.answered(peer, round)
         if has_more:
             self.advance_commit()
@@ -130,7 +132,9 @@ class Replication:
         """`peer` has taken this leader for the leader in `round`."""
         if round > self._answered.get(peer, 0):
             self._answered[peer] = round
-        proved = self._by_majority(self._answered, self._round)
+        if round <= self._proved and self._proved_among is self.members:  # a majority has answered this round already
+            return self.answer_reads(0) if self.reads else None
+        proved, self._proved_among = self._by_majority(self._answered, self._round), self.members
         if proved in self._began:
             self._lease_ns = self._began[proved]
             for number in range(next(iter(self._began)), proved + 1):
@@ -164,7 +168,7 @@ class Replication:
         term, before, before_term, entries, leader_commit, round = m
         if not self.heard_from(term, src):
             return self.send(src, AppendEntriesReply(self.term, False, before, None, before + 1, round))
-        if self._differs(before, before_term):
+        if logs.term_at(self.snapshot, self.log, before) != before_term and self._must_refuse(before):
             conflict_term, conflict_index = logs.hint(self.snapshot, self.log, before)
             return self.send(src, AppendEntriesReply(self.term, False, before, conflict_term, conflict_index, round))
         if entries:
@@ -179,16 +183,16 @@ class Replication:
         if term < self.term:
             return False
         newer = term > self.term
-        self.become_follower(term, leader)
+        if newer or self.leader != leader or self.standing != FOLLOWER or self.pre_votes:
+            self.become_follower(term, leader)
         if newer:
             self.save("term", "voted_for")
         self._heard_ns = self.clock()
         self.restart_election_timer()
         return True
 
-    def _differs(self, index: int, term: int) -> bool:
-        if logs.term_at(self.snapshot, self.log, index) == term:
-            return False
+    def _must_refuse(self, index: int) -> bool:
+        """The log does not have the leader's term at `index`."""
         if index < self.snapshot.last_index:
             return False  # what the snapshot holds is committed, so it is the leader's too
         return index > logs.last_index(self.snapshot, self.log) or not self.lacks("takes_entries_without_checking")
@@ -200,6 +204,6 @@ class Replication:
         if removed:
             self.note(N_("truncates {count} entries that are not in the leader's log"), count=removed)
         self.log = merged
-        if removed or "configuration" in [entry.command.f for entry in entries]:
+        if removed or "configuration" in map(_kind_of_command, entries):
             self.members, self.members_index = self.latest_servers()
         self.save("log")

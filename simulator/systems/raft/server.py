@@ -24,7 +24,7 @@ class Server(Elections, Replication, StateMachine, Reads, Membership, Node):
 
     # Nearly every message changes one of these, and no property watches them. In slots they are not compared after each event.
     __slots__ = ("_answered", "_asked", "_began", "_election_ns", "_first_of_term", "_heard_ns", "_lease_ns", "_led_since_ns", "_others",
-                 "_progress", "_proved", "_round", "_stored")
+                 "_progress", "_proved", "_proved_among", "_round", "_stored")
 
     def begin(self):
         """The first values of figure 2."""
@@ -39,8 +39,8 @@ class Server(Elections, Replication, StateMachine, Reads, Membership, Node):
         self._compacting = False
         self._progress = self._led_since_ns = 0
         self._round = self._first_of_term = 0
-        self._began, self._answered, self._asked, self._proved = {}, {}, (), 0
-        self._others = ((), ())
+        self._began, self._answered, self._asked, self._proved = {}, {}, set(), 0
+        self._others, self._proved_among = ((), ()), None
         self._election_ns = ns_from_ms(self.options.election_timeout_min_ms), ns_from_ms(self.options.election_timeout_max_ms)
 
     def on_start(self):

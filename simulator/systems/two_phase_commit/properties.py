@@ -104,7 +104,7 @@ def decision_before_message(world):
         lacking = _not_chosen(world, txn)
     else:
         kinds = {one.kind for one in world.disk(end.by).get("log", ()) if one.txn == txn}
-        forgotten = getattr(world.options.protocol, "presume", "") == "commit" and not kinds
+        forgotten = not kinds and getattr(world.options.protocol, "presume", "") == "commit"
         lacking = () if "commit" in kinds or forgotten else (end.by,)
     if lacking:
         return Breach(N_("{node} has committed {txn}, but the decision is not on disk at {lacking}"),

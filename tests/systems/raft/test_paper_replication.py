@@ -31,7 +31,7 @@ def yes(term: int, index: int, round: int = 1) -> AppendEntriesReply:
 
 def test_the_leader_appends_the_command_as_a_new_entry_then_issues_append_entries_in_parallel_to_each_of_the_others():
     bench = led()
-    bench[0]._asked = ()
+    bench[0]._asked = set()
     sent = bench.feed(0, ask(1), "client-0")
     entry = (1, 1, Command("write", "client-0", 1, "x", "1"))
     assert bench[0].log == (entry,)

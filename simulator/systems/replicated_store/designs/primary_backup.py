@@ -50,7 +50,8 @@ class PrimaryOrBackup(Member):
 
     def followers(self) -> tuple[str, ...]:
         """All backups of the primary."""
-        return (*self.view.members[1:], *self.learners) if self.is_first() else ()
+        members = self.view.members
+        return members[1:] + self.learners if members[0] == self.id else ()
 
     def safe_now(self) -> int:
         """As many backups as the mode wants have it."""
