@@ -10,7 +10,7 @@ from heapq import heappush
 from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.engine.clock import NEVER
-from simulator.engine.rows import ENGINE, IN_FLIGHT, SIZE, TIMER, WHAT, pack
+from simulator.engine.rows import CANCELLED, ENGINE, IN_FLIGHT, SIZE, TIMER, WHAT, pack
 
 if TYPE_CHECKING:
     from simulator.engine.actor import Node
@@ -37,12 +37,15 @@ def clock_of(node: Node) -> int:
 
 def set_timer(node: Node, name: str, after_ns: int, about: Hashable) -> None:
     """See Node.set_timer."""
-    node.set_timer(name, after_ns, about)
+    cancel_timer(node, (name, about))
+    arm(node, (name, about), clock_of(node) + after_ns)
 
 
 def cancel_timer(node: Node, key: Key) -> None:
-    """See Node.cancel_timer."""
-    node.cancel_timer(key[0], key[1])
+    """The same as Node.cancel_timer, which a field of that name may shadow."""
+    timer = node.timers.pop(key, None)
+    if timer is not None:
+        node.cluster.settled(timer.event, CANCELLED)
 
 
 def change_clock(node: Node, skew_ns: int, drift_ppm: float) -> None:
