@@ -235,15 +235,13 @@ def simulate(document: ScenarioDocument, seed: int | None = None, journal: Itera
 def finish(playing: Playing, lived: Callable[[], None] | None = None) -> dict:
     """Run `playing` to its end and return its summary. lived() is called after each sample."""
     often = gc.get_threshold()
-    gc.freeze()  # the search for garbage would look through all that is loaded, again and again
-    gc.set_threshold(GARBAGE_AFTER, *often[1:])  # and a run makes next to none that needs a search
+    gc.set_threshold(GARBAGE_AFTER, *often[1:])  # a run makes next to no garbage that needs a search
     try:
         for _segment in playing.segments(first=playing.plan.count, lived=lived):
             pass
         return playing.summary()
     finally:
         gc.set_threshold(*often)
-        gc.unfreeze()
 
 
 def act(document: ScenarioDocument, raw: dict, journal: Iterable[Action] = (), field: str = "action") -> Action:

@@ -23,6 +23,7 @@ import gc, os, signal, sys, threading
 def state():
     return dict(os.environ), os.getcwd(), os.listdir(), signal.getsignal(signal.SIGINT), gc.get_threshold(), threading.active_count()
 
+gc.freeze()
 before = state()
 import distviz
 assert not {"django", "celery", "numpy", "pydantic", "rich"} & set(sys.modules)
@@ -34,6 +35,7 @@ repr(simulate(read_log("requests.csv", proxy_config=read_proxy_config("nginx.con
 repr(read_traces("traces.json")), repr(read_compose("compose.yaml"))
 simulate("paxos-duel")._repr_html_()
 assert state() == before, [pair for pair in zip(before, state()) if pair[0] != pair[1]]
+assert gc.get_freeze_count()  # a run that froze and unfroze would never free earlier ones
 from django.conf import settings
 assert not settings.configured and not {"celery", "redis", "sqlite3", "psycopg"} & set(sys.modules)
 """
