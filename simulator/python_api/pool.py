@@ -88,7 +88,7 @@ class Pool:
         return result
 
     def _feed(self, function: Callable[[*Arguments], Result], tasks: "_Tasks[tuple[*Arguments], Result]") -> None:
-        signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])  # workers inherit the mask: Ctrl-C is for the caller to handle
+        signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])  # so that Ctrl-C wakes the caller's thread
         if tasks.over.wait(max(0, self._start_at - time.monotonic())):
             return
         # Until a worker is ready, the caller may finish without it. A failure here recurs with the first task, and is reported then.
@@ -147,11 +147,17 @@ class _Tasks(Generic[Task, Result]):
 
 
 def _start(workers: int) -> "ProcessPoolExecutor":
+    from multiprocessing import resource_tracker
+
     from loky import ProcessPoolExecutor
+    from loky.backend import resource_tracker as loky_tracker
 
     from simulator.python_api.notebook_systems import export_systems
     from simulator.runs.custom_systems import folder
 
+    for tracker in (resource_tracker, loky_tracker):  # starting one unblocks SIGINT in this thread
+        tracker.ensure_running()
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])  # workers inherit the mask: Ctrl-C is for the caller to handle
     loaded = folder.current()
     arguments = (os.getpid(), loaded and loaded.path, loaded and loaded.stamp, export_systems())
     return ProcessPoolExecutor(workers, initializer=_prepare_worker, initargs=arguments, env=ONE_THREAD)
