@@ -15,6 +15,7 @@ Tally = dict[str, object]
 Shrinking = dict[str, object]
 """See scenarios/hunts/minimization.py."""
 
+MANY_SEEDS = 100
 CHUNK_S = 0.1
 """The CPU time of one task: far above the cost of sending it, and short enough that the cores finish together."""
 
@@ -33,7 +34,7 @@ def search_seeds(document: ScenarioDocument, seeds: range, model: str = "", jobs
             start += count
 
     _parsed.cache_clear()  # the system may have been redefined
-    with Pool(jobs) as pool:
+    with Pool(jobs, at_once=len(seeds) >= MANY_SEEDS and not stop_at_first) as pool:
         for found, cpu_s in pool.map(_search, chunks()):
             tally, spent_s = search.merged(tally, found), spent_s + cpu_s
             if progress:

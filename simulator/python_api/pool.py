@@ -6,6 +6,7 @@ interpreters: nothing is forked, and a script needs no `if __name__ == "__main__
 
 import os
 import signal
+import sys
 import threading
 import time
 import warnings
@@ -28,15 +29,20 @@ START_AFTER_S = 0.25
 """Starting a worker costs about this much, so shorter work stays in the calling process."""
 TASKS_PER_WORKER = 2
 """One runs and one is queued, so that a worker does not wait for the busy caller."""
+SWITCH_INTERVAL_S = 0.0001
+"""The threads that start and feed the workers wait this long for the busy caller after every system call. Python's default is 5 ms."""
 MAX_JOBS = 256
 PARENT_CHECK_S = 0.5
 ONE_THREAD = dict.fromkeys(("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS"), "1")
 
 
 class Pool:
-    """A context manager for `jobs` processes, the caller included. None means one per core that this process may use."""
+    """A context manager for `jobs` processes, the caller included. None means one per core that this process may use.
 
-    def __init__(self, jobs: int | None = None) -> None:
+    at_once: the work is known to be long, so the workers start without the usual delay.
+    """
+
+    def __init__(self, jobs: int | None = None, at_once: bool = False) -> None:
         if jobs is not None and (isinstance(jobs, bool) or not isinstance(jobs, int) or not 1 <= jobs <= MAX_JOBS):
             raise DistvizError(f"jobs must be an integer from 1 to {MAX_JOBS}.", "jobs")
         if jobs is None:
@@ -44,15 +50,20 @@ class Pool:
 
             jobs = min(cpu_count(), MAX_JOBS)
         self.jobs = jobs
-        self._start_at = time.monotonic() + START_AFTER_S
+        self._start_at = time.monotonic() + (0 if at_once else START_AFTER_S)
         self._executor: ProcessPoolExecutor | None = None
         self._lock = threading.Lock()
         self._closed = False
 
     def __enter__(self) -> "Pool":
+        self._switch_interval_s = sys.getswitchinterval()
+        if self.jobs > 1:
+            sys.setswitchinterval(SWITCH_INTERVAL_S)
         return self
 
     def __exit__(self, *_exception: object) -> None:
+        if self._switch_interval_s > 2 * SWITCH_INTERVAL_S:  # else a pool in another thread restores it
+            sys.setswitchinterval(self._switch_interval_s)
         self.close()
 
     def close(self) -> None:

@@ -6,7 +6,7 @@ from loky import cpu_count
 
 from tests.bench._release import CURRENT, run
 
-HUNTS = (("paxos-duel", "--seeds", "1000"), ("raft-first-election", "--seeds", "300"),
+HUNTS = (("raft-first-election",), ("paxos-duel",),
          ("commit-deadlocks", "--seeds", "150", "--set", "faulty=decides_when_in_doubt"))
 PLAIN_LOOP = "sum(number * number for number in range(40_000_000))"
 

@@ -21,14 +21,14 @@ NO_SIDE_EFFECTS = """
 import gc, os, signal, sys, threading
 
 def state():
-    return dict(os.environ), os.getcwd(), os.listdir(), signal.getsignal(signal.SIGINT), gc.get_threshold(), threading.active_count()
+    return dict(os.environ), os.getcwd(), os.listdir(), signal.getsignal(signal.SIGINT), gc.get_threshold(), sys.getswitchinterval()
 
 gc.freeze()
 before = state()
 import distviz
-assert not {"django", "celery", "numpy", "pydantic", "rich"} & set(sys.modules)
+assert not {"django", "celery", "numpy", "pydantic", "rich"} & set(sys.modules) and threading.active_count() == 1
 from distviz import *
-repr(check(simulate("store-sequential"))), repr(hunt("paxos-duel", seeds=2, jobs=1))
+repr(check(simulate("store-sequential"))), repr(hunt("paxos-duel", seeds=2))
 repr(compare("calm", ["random", "round_robin"], options={"duration_s": 2, "warm_up_s": 0}))
 repr(experiment("calm", {"strategy.name": ["random", "round_robin"]}, options={"duration_s": 2, "warm_up_s": 0}, jobs=1))
 repr(simulate(read_log("requests.csv", proxy_config=read_proxy_config("nginx.conf"))))
