@@ -20,6 +20,8 @@ EVENTS = ("operations", "health")
 NOT_WATCHED = N_("{property} would never be checked: it watches {name}, which is not a field of any node.")
 TAKEN_HANDLER = N_("The message name {name} clashes with {handler}, a callback that the engine calls without a message. Rename the "
                    "message.")
+SETTINGS = ("handling_ns", "skew_ns", "drift_ppm")
+"""Engine attributes that a released system could assign with the intended effect. `check_nodes=False` still allows that."""
 
 
 def with_distinct_keys(properties: Iterable[Property]) -> tuple[Property, ...]:
@@ -70,7 +72,7 @@ def check_unchecked_nodes(system: System, config: object) -> None:
     passed = system.cache.setdefault("no reserved names", set())
     for role in dict.fromkeys(system.cast(config).values()):
         if role not in passed and not role.__module__.startswith("simulator.systems."):
-            for name, _code, _line in reserved_assignments(role, (*RESERVED, "state")):
+            for name, _code, _line in reserved_assignments(role, tuple(name for name in (*RESERVED, "state") if name not in SETTINGS)):
                 raise NodeError(RESERVED_NAME, name=f"{role.__name__}.{name}")
             passed.add(role)
 

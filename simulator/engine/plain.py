@@ -23,8 +23,6 @@ def plain(value, known: dict | None = None):
         return value
     if (kind is dict or kind is tuple) and not value:
         return {} if kind is dict else []
-    if known is not None and kind is not dict and kind is not tuple and id(value) in known:
-        return known[id(value)]
     if kind is dict or isinstance(value, dict):
         return {key if type(key) is str else named(key): inner if type(inner) in SCALARS else plain(inner, known)
                 for key, inner in value.items()}
@@ -52,9 +50,9 @@ def _record(value, known: dict | None) -> dict:
             known = None
     told = {name: inner if type(inner) in SCALARS else plain(inner, known) for name, inner in zip(value._fields, value)}
     if known is not None:
-        if len(known) >= 2 * REMEMBERED:
+        if len(known) >= REMEMBERED:
             known.clear()
-        known[key] = known[id(value)] = told  # `key` keeps the value alive, so no other can get its id
+        known[key] = told
     return told
 
 

@@ -91,5 +91,5 @@ def _is_installed(cast: Callable[..., object]) -> bool:
 def _is_script(cast: Callable[..., object]) -> bool:
     """Whether the module's name would not identify the system."""
     module = cast.__module__
-    return (module in ("__main__", "__mp_main__", "builtins") or module not in sys.modules or "<locals>" in cast.__qualname__
+    return (module in ("__main__", "__mp_main__", "builtins") or module not in sys.modules
             or bool(TEST_MODULE.fullmatch(module.rpartition(".")[2])))

@@ -64,7 +64,8 @@ class Telling:
         self.outcomes = {"ok": 0, "fail": 0, "info": 0}
         self._changes: list[tuple] = []
         self.values: list = []  # the whole value of each row of changes that holds only an edit, until the rows are taken
-        self._usual: dict[object, UsualChanges] = {}  # by node
+        self._usual: dict[int, UsualChanges] = {}  # by the node's index
+        self._may_reorder = False  # whether a handler may delete a field and assign it again; no built-in one does
         self._layouts = cache.setdefault(("layouts", trace is not None), {})
         self._postponed: dict[str, Property] = {}  # to be asked once every node has started
         self.hashed = 0  # rows before this one are in the digest
@@ -76,13 +77,14 @@ class Telling:
 
     def begun(self, node) -> None:
         """`node` has the fields with which it starts, or starts again."""
-        self._usual[node] = usual_changes(self._layouts, tuple(node.__dict__), self.trace is not None)
+        self._may_reorder |= not type(node).__module__.startswith("simulator.systems.")
+        self._usual[node.index] = usual_changes(self._layouts, tuple(node.__dict__), self.trace is not None)
 
     def changed(self, world, node, handler=None) -> None:
         """Note which fields of `node` changed, and ask the properties that watch them. handler: the one that has run, if known."""
         state, seen, changes, names = node.__dict__, node.seen, self._changes, ()
         try:
-            for name, alone, recorded in self._usual[node].by_handler[handler]:
+            for name, alone, recorded in self._usual[node.index].by_handler[handler]:
                 if state[name] is not seen[name] and (value := state[name]) != (old := seen[name]):
                     names += alone
                     seen[name] = value
@@ -97,7 +99,7 @@ class Telling:
                         self.values.append(value)
         except KeyError:  # the handler runs for the first time, or has deleted a field
             pass
-        if not names or state != seen:
+        if not names or state != seen or (self._may_reorder and len(names) > 1 and tuple(state) != self._usual[node.index].fields):
             names = self._changed_unusually(world, node, handler, names)
         node.seen = state.copy()
         self.revision += 1
@@ -113,13 +115,13 @@ class Telling:
     def _changed_unusually(self, world, node, handler, noted: tuple[str, ...]) -> tuple[str, ...]:
         """Compare every field. noted: those that have their rows already. Returns all that changed, in their order."""
         state, seen = node.__dict__, node.seen
-        if len(state) == len(seen):  # then they hold the same fields in the same order
+        if len(state) == len(seen) and not (self._may_reorder and tuple(state) != tuple(seen)):  # then they hold the same fields in the same order
             suspects = compress(state, map(is_not, state.values(), seen.values()))
         else:
             suspects = state
         others = tuple([name for name in suspects if name not in seen or seen[name] != state[name]])
         if handler is not None:
-            self._usual[node].learn(handler, others)
+            self._usual[node.index].learn(handler, others)
         names = tuple(filter({*noted, *others}.__contains__, state)) if noted else others
         if self.trace is not None:
             rows = {}

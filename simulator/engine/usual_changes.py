@@ -14,18 +14,18 @@ class UsualChanges:
     Each comes as (name, (name,), whether the trace records it).
     """
 
-    __slots__ = ("_fields", "_traced", "by_handler")
+    __slots__ = ("_traced", "by_handler", "fields")
 
     def __init__(self, fields: tuple[str, ...], traced: bool) -> None:
-        self._fields, self._traced = fields, traced
+        self.fields, self._traced = fields, traced
         self.by_handler: dict[Callable[..., None], list[tuple[str, tuple[str], bool]]] = {}
 
     def learn(self, handler: Callable[..., None], changed: Iterable[str]) -> None:
         """Add to the handler's fields. One that a node has created after its start has no fixed position, and is left out."""
-        new = [name for name in changed if name in self._fields]
+        new = [name for name in changed if name in self.fields]
         if new:
             known = {*new, *(entry[0] for entry in self.by_handler.get(handler, ()))}
-            self.by_handler[handler] = [(name, (name,), self._traced and name[0] != "_") for name in self._fields if name in known]
+            self.by_handler[handler] = [(name, (name,), self._traced and name[0] != "_") for name in self.fields if name in known]
 
 
 def usual_changes(layouts: dict[tuple[str, ...], UsualChanges], fields: tuple[str, ...], traced: bool) -> UsualChanges:

@@ -1,6 +1,7 @@
 """The changes of a node are recorded completely and in order, whichever fields its handler has changed before."""
 
 import random
+from dataclasses import dataclass
 
 import pytest
 
@@ -88,3 +89,25 @@ def test_segments_after_skipped_windows_are_those_of_a_whole_run(name):
     assert later.number == first and later.keyframe == every[first].keyframe
     for table in ("changes", "disk", "bodies", "display"):
         assert later.tables.get(table) == every[first].tables.get(table)
+
+
+def test_the_order_of_rows_does_not_depend_on_earlier_runs():
+    @dataclass
+    class Reordering(Node):  # a dataclass has no hash
+        def begin(self):
+            self.a = self.b = 0
+
+        def on_start(self):
+            self.set_timer("tick", 1)
+
+        def on_tick_timeout(self):
+            del self.a
+            self.a = self.b = self.b + 1
+
+    facts, digests = Facts(Reordering), []
+    for _ in range(2):
+        cluster = Cluster(facts, None, 1, Network(constant(1)), Setup(), trace := Trace({}))
+        cluster.run(10)
+        cluster.settle()
+        digests.append(trace.digest())
+    assert digests[0] == digests[1] and list(vars(cluster.ordered[0])) == ["b", "a"]

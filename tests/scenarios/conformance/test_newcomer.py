@@ -8,6 +8,7 @@ from zipfile import ZipFile
 import pytest
 from django.core.management import CommandError
 
+from simulator.engine.checked_declarations import SETTINGS
 from simulator.engine.checked_node import RESERVED
 from simulator.runs.custom_systems import folder
 from simulator.scenarios.hunts.search import hunted
@@ -57,7 +58,7 @@ def test_misuse_of_the_node_api_gets_one_sentence(own, name, command):
 
 @pytest.mark.parametrize("checks", [{}, UNCHECKED], ids=["checked", "unchecked"])
 def test_every_reserved_name_is_refused_by_every_command(own, checks):
-    for name in RESERVED:
+    for name in (name for name in RESERVED if not checks or name not in SETTINGS):
         finding, = checked(own, changed(checks | in_begin(f"self.{name} = 0")), "declarations").findings
         assert finding.location.text == f"self.{name} = 0"
         for text in (finding.message, *(refusal(own, command) for command in COMMANDS)):
