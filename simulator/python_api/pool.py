@@ -88,6 +88,8 @@ class Pool:
             while task := tasks.oldest(lambda each: function(*each)):
                 each, future, remote = task
                 yield self._repeat(function, each, future) if remote and future.exception() else future.result()
+            if tasks.error:
+                raise tasks.error
         finally:
             tasks.over.set()
 
@@ -137,12 +139,16 @@ class _Tasks(Generic[Task, Result]):
         self._lock = threading.Lock()
         self.taken: list[tuple[Task, Future[Result], bool]] = []
         self.over = threading.Event()
+        self.error: Exception | None = None
 
     def take(self, remote: bool = False) -> tuple[Task, Future[Result], bool] | None:
         with self._lock:
-            for each in self._waiting:
-                self.taken.append(task := (each, Future[Result](), remote))
-                return task
+            try:
+                for each in self._waiting:
+                    self.taken.append(task := (each, Future[Result](), remote))
+                    return task
+            except Exception as error:  # perhaps in a feeding thread, so the caller raises it
+                self.error, self._waiting = error, iter(())
         return None
 
     def oldest(self, run: Callable[[Task], Result]) -> tuple[Task, Future[Result], bool] | None:

@@ -62,6 +62,13 @@ def test_work_continues_with_a_warning_if_only_the_worker_fails(fifo):
     assert [number for number, _, _ in results] == list(range(6))
 
 
+def test_an_error_in_the_arguments_is_raised_after_the_earlier_results():
+    results = []
+    with Pool(2) as two, pytest.raises(ZeroDivisionError):
+        results.extend(two.map(abs, ((6 // number,) for number in (3, 2, 0, 1))))
+    assert results == [2, 3]
+
+
 def test_short_work_starts_no_process(monkeypatch):
     monkeypatch.setattr(pool, "START_AFTER_S", WAIT_S)
     with Pool(4) as four:
