@@ -8,8 +8,9 @@ from io import StringIO
 from pathlib import Path
 
 from simulator.engine.system import system_keys
+from simulator.engine.words import N_
 from simulator.parts.balancing.strategies import strategies
-from simulator.runs import Mistake
+from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import folder
 from simulator.runs.custom_systems.load_errors import LoadError, distinct_errors
 from simulator.scenarios.conformance import CheckResult, Finding, Location, Report, check_strategy, check_system
@@ -49,7 +50,7 @@ def check_folder(path: Path | None, keys: Sequence[str] = (), seeds: int | None 
 def _load(path: Path | None) -> folder.Folder:
     if path is not None and not path.is_dir():
         hint = f" Pass the folder that holds it: --systems {path.parent}" if path.is_file() else ""
-        raise Mistake("systems", f"{path} is not a folder.{hint}")
+        raise Mistake("systems", Phrase(N_("{path} is not a folder.{hint}"), path=str(path), hint=hint))
     if path is None:
         return folder.current() or folder.Folder(Path())
     with redirect_stdout(StringIO()):  # a module may print when it is imported
@@ -67,12 +68,14 @@ def _resolve(key: str, loaded: folder.Folder) -> str:
     if key in loaded.scenarios:
         return loaded.scenarios[key].system
     if stem in loaded.codes:
-        raise Mistake("key", f"{stem}.py registers nothing: it has no function that is decorated with @actors or @strategy.")
+        sentence = N_("{name}.py registers nothing: it has no function that is decorated with @actors or @strategy.")
+        raise Mistake("key", Phrase(sentence, name=stem))
     if Path(key).exists():
-        raise Mistake("key", f"{key} is a path. Pass the folder with --systems, and optionally the name of a system in it.")
+        sentence = N_("{name} is a path. Pass the folder with --systems, and optionally the name of a system in it.")
+        raise Mistake("key", Phrase(sentence, name=key))
     own = [*loaded.found.systems, *loaded.found.strategies]
     listed = f"The folder has: {', '.join(own)}." if own else f"The systems are: {', '.join(system_keys())}."
-    raise Mistake("key", f"There is no system or strategy {key}. {did_you_mean(key, known) or listed}")
+    raise Mistake("key", Phrase(N_("There is no system or strategy {name}. {hint}"), name=key, hint=did_you_mean(key, known) or listed))
 
 
 def _is_relevant(loaded: folder.Folder, name: str, error: LoadError, names: list[str] | None) -> bool:

@@ -8,6 +8,7 @@ from io import StringIO
 from typing import NamedTuple
 
 from simulator.engine.system import find_system, system_keys
+from simulator.engine.words import N_
 from simulator.scenarios.conformance import declarations, determinism, documentation, fault_matrix, hunting, scenario_runs, source_rules
 from simulator.scenarios.conformance.explanations import explain
 from simulator.scenarios.conformance.report import CheckResult, Finding, Report
@@ -15,7 +16,7 @@ from simulator.scenarios.conformance.runner import attempt
 from simulator.scenarios.conformance.subject import Subject
 from simulator.scenarios.document import ScenarioDocument
 from simulator.scenarios.library import builtin_files, builtin_scenario
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.spelling import did_you_mean
 
 Progress = Callable[[int, int], None]
@@ -61,7 +62,8 @@ def check_system(key: str, scenarios: Mapping[str, ScenarioDocument] | None = No
     import_module("simulator.systems")
     system = find_system(key) or find_system(key.replace("-", "_"))
     if system is None:
-        raise Mistake("system", f"There is no system {key}. {did_you_mean(key, system_keys()) or _listed('systems', system_keys())}")
+        hint = did_you_mean(key, system_keys()) or _listed("systems", system_keys())
+        raise Mistake("system", Phrase(N_("There is no system {name}. {hint}"), name=key, hint=hint))
     check_arguments(seeds, only)
     subject = Subject(system, _installed_scenarios(system.key) if scenarios is None else scenarios, seeds)
     selected = [check for check in CHECKS if only is None or check.name in only]
@@ -88,7 +90,8 @@ def check_strategy(name: str, *, progress: Progress | None = None) -> Report:
     import_module("simulator.systems")
     known = strategies()
     if (strategy := known.get(name.replace("-", "_"))) is None:
-        raise Mistake("strategy", f"There is no strategy {name}. {did_you_mean(name, known) or _listed('strategies', known)}")
+        hint = did_you_mean(name, known) or _listed("strategies", known)
+        raise Mistake("strategy", Phrase(N_("There is no strategy {name}. {hint}"), name=name, hint=hint))
     with redirect_stdout(StringIO()):
         return Report(strategy.name, "strategy", tuple(strategy_results(strategy, progress)))
 
@@ -96,10 +99,10 @@ def check_strategy(name: str, *, progress: Progress | None = None) -> Report:
 def check_arguments(seeds: int | None, only: Collection[str] | None = None) -> None:
     """Raise Mistake if one of these arguments of `check_system` is invalid."""
     if seeds is not None and (isinstance(seeds, bool) or not isinstance(seeds, int) or not 1 <= seeds <= MAX_SEEDS):
-        raise Mistake("seeds", f"seeds must be an integer from 1 to {MAX_SEEDS:,}.")
+        raise Mistake("seeds", Phrase(N_("seeds must be an integer from 1 to {most:,}."), most=MAX_SEEDS))
     names = [check.name for check in CHECKS]
     for name in (name for name in only or () if name not in names):
-        raise Mistake("only", f"There is no check {name}. {_listed('checks', names)}")
+        raise Mistake("only", Phrase(N_("There is no check {name}. {hint}"), name=name, hint=_listed("checks", names)))
 
 
 def distinct(findings: Iterable[Finding], reported: set[object]) -> tuple[Finding, ...]:
