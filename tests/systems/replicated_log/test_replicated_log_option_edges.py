@@ -5,7 +5,7 @@ from collections import Counter
 import pytest
 
 from simulator.scenarios.play import prepare
-from simulator.systems.replicated_log.broker import fetch_sessions
+from simulator.systems.replicated_log.broker import fetch_sessions, replica_fetcher
 from simulator.systems.replicated_log.controller.quorum import become_follower
 from tests.systems.replicated_log.logs import SAFE, changed, metrics, partition, played, scenario, world
 
@@ -131,3 +131,15 @@ def test_a_consumer_that_is_served_unreplicated_records_violates_an_invariant(mo
     assert played(config, 2, actions).breaches == {}
     monkeypatch.setattr(fetch_sessions, "_readable", lambda _broker, replica, _session: replica.end)
     assert "reads_below_high_watermark" in played(config, 2, actions).breaches
+
+
+@pytest.mark.proof
+def test_a_followers_high_watermark_does_not_excuse_a_read_beyond_the_leaders(monkeypatch):
+    """Here followers take every record for committed, so one of them has a high watermark above what the consumer reads."""
+    config = {"topics": {**SAFE, "partitions": 1}, "producers": every(200), "consumers": {"commit_s": 0}}
+    actions = [*BROKER_DIES, (1.1, "crash", "consumer-0"), (1.7, "restart", "consumer-0")]
+    apply = replica_fetcher._apply_partition_data
+    monkeypatch.setattr(replica_fetcher, "_apply_partition_data",
+                        lambda broker, fetcher, fetched: apply(broker, fetcher, fetched._replace(high_watermark=1 << 60)))
+    monkeypatch.setattr(fetch_sessions, "_readable", lambda _broker, replica, _session: replica.end)
+    assert "reads_below_high_watermark" in played(config, 1.79, actions).breaches

@@ -36,7 +36,7 @@ class LagTracker:
     """The position-based lag of all groups.
 
     coordinators, spans, positions, lags: see positions.py. total: the sum of the lags.
-    highest: the highest high watermark that each partition has had.
+    highest: the highest high watermark that any leader of each partition has had. A deposed leader's can be ahead of its successor's.
     worked_off_s: the time from the peak until processing had reduced it to the fraction CLEARED; None until then.
     read: records processed, repeats included.
     revision: increases with every change.
@@ -125,24 +125,30 @@ class LagTracker:
         if role != before.role or starts != before.fetched or len(marks) != len(marks_before):
             self._seen[broker.id] = Seen(marks, starts, stored, role)
             for partition in self.spans:
+                self._raise_highest(broker, partition)
                 self._set_span(partition, span(self._brokers, partition))
             self._locate_unread()
             return
         before.offsets = marks
         for partition in _moved(marks_before, marks) if marks is not marks_before else ():
             known = self.spans.get(partition)
-            if known is not None and not known.has_leader:
+            if known is None:
+                continue
+            self._raise_highest(broker, partition)
+            if not known.has_leader:
                 self._set_span(partition, span(self._brokers, partition))
-            elif known is not None and known.broker is broker:
+            elif known.broker is broker:
                 self._set_span(partition, tuple.__new__(Span, (known.start, marks[partition], broker, True)))
         if stored != before.stored:
             before.stored = stored
             self._locate_unread()
 
+    def _raise_highest(self, broker: BrokerState, partition: str) -> None:
+        if partition in broker.leads and broker.high_watermarks.get(partition, 0) > self.highest[partition]:
+            self.highest[partition] = broker.high_watermarks[partition]
+
     def _set_span(self, partition: str, log: Span) -> None:
         self.spans[partition] = log
-        if log.end > self.highest[partition]:
-            self.highest[partition] = log.end
         replica = log.broker.replicas.get(partition) if log.has_leader else None
         for group in self.members:
             outcomes = self.outcomes[group, partition]

@@ -20,7 +20,7 @@ def reads_below_high_watermark(world: World[Config]) -> Breach | None:
     known = lag_tracker(world)
     known.follow(node)
     for task in node.tasks if isinstance(node, ConsumerState) else ():
-        if task.end > known.highest[task.partition] and not _is_committed(world, task.partition, task.end):
+        if task.end > known.highest[task.partition]:
             return Breach(N_("{node} reads {partition} up to offset {offset}, beyond its high watermark."),
                           node=node.id, partition=task.partition, offset=task.end)
     return None
@@ -41,11 +41,6 @@ def partition_has_one_owner(world: World[Config]) -> Breach | None:
                 return Breach(N_("{a} and {b} both own {partition} in {group}."),
                               a=other.id, b=node.id, partition=both[0], group=node.group)
     return None
-
-
-def _is_committed(world: World[Config], partition: str, end: int) -> bool:
-    """Whether some replica's high watermark has reached `end`. That of a deposed leader can be ahead of its successor's."""
-    return any(partition in broker.replicas and broker.replicas[partition].high_watermark >= end for broker in world.of(BrokerState))
 
 
 def _members(world: World[Config], consumer: ConsumerState) -> tuple[str, ...]:
