@@ -1,7 +1,8 @@
 """Runs independent tasks on all local cores.
 
-The calling process is one of the workers, and the others start only if the work lasts, so a short job pays nothing. They are fresh
-interpreters: nothing is forked, and a script needs no `if __name__ == "__main__"`.
+In a user's program the caller is one of the workers, and the others start only if the work lasts, so a short job pays nothing. They are
+fresh interpreters, and a script needs no `if __name__ == "__main__"`. The command line forks its workers instead, if it can, and only
+hands out the tasks: see forked_workers.py.
 """
 
 import os
@@ -10,12 +11,15 @@ import sys
 import threading
 import time
 import warnings
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from concurrent.futures import Future
+from itertools import chain, islice
 from pathlib import Path
-from typing import TYPE_CHECKING, Generic, TypeVar, TypeVarTuple
+from typing import TYPE_CHECKING, Generic, TypeVar, TypeVarTuple, cast
 
+from simulator.python_api.cores import usable_cores
 from simulator.python_api.errors import DistvizError
+from simulator.python_api.forked_workers import ForkedWorkers, Outcome
 
 if TYPE_CHECKING:
     from loky import ProcessPoolExecutor
@@ -37,19 +41,16 @@ ONE_THREAD = dict.fromkeys(("OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_
 
 
 class Pool:
-    """A context manager for `jobs` processes, the caller included. None means one per core that this process may use.
+    """A context manager for `jobs` working processes. None means one per core that this process may use.
 
-    at_once: the work is known to be long, so the workers start without the usual delay.
+    at_once: the work is known to be long, so fresh interpreters start without the usual delay.
     """
 
     def __init__(self, jobs: int | None = None, at_once: bool = False) -> None:
         if jobs is not None and (isinstance(jobs, bool) or not isinstance(jobs, int) or not 1 <= jobs <= MAX_JOBS):
             raise DistvizError(f"jobs must be an integer from 1 to {MAX_JOBS}.", "jobs")
-        if jobs is None:
-            from loky import cpu_count
-
-            jobs = min(cpu_count(), MAX_JOBS)
-        self.jobs = jobs
+        self.jobs = jobs or min(usable_cores(), MAX_JOBS)
+        self.forked = ForkedWorkers(self.jobs if self.jobs > 1 else 0)
         self._start_at = time.monotonic() + (0 if at_once else START_AFTER_S)
         self._executor: ProcessPoolExecutor | None = None
         self._lock = threading.Lock()
@@ -70,6 +71,7 @@ class Pool:
         """End the worker processes at once. Any further task runs in the caller."""
         with self._lock:
             executor, self._executor, self._closed = self._executor, None, True
+        self.forked.close()
         if executor is not None:
             executor.shutdown(kill_workers=True)
 
@@ -78,26 +80,55 @@ class Pool:
 
         A task that fails in a worker is repeated in the caller, so an exception has its complete traceback.
         """
-        tasks = _Tasks[tuple[*Arguments], Result](arguments)
+        errors: list[Exception] = []
+        waiting = _until_error(arguments, errors)
+        first = list(islice(waiting, 2))
+        if len(self.forked) or (len(first) > 1 and self.forked.has_room()):
+            yield from self._map_forked(function, chain(first, waiting))
+        elif len(first) > 1:
+            yield from self._map_with_caller(function, chain(first, waiting))
+        elif first:
+            yield function(*first[0])
+        if errors:
+            raise errors[0]
+
+    def _map_forked(self, function: Callable[[*Arguments], Result], waiting: Iterator[tuple[*Arguments]]) -> Iterator[Result]:
+        started: dict[Hashable, tuple[*Arguments]] = {}
+        outcomes: dict[Hashable, Outcome] = {}
+        upcoming = next(waiting, None)
+        while started or upcoming is not None:
+            if (oldest := next(iter(started), None)) in outcomes:
+                each, (result, failure) = started.pop(oldest), outcomes.pop(oldest)
+                yield self._repeat(function, each, failure) if failure else cast(Result, result)
+            elif upcoming is not None and self.forked.has_room():
+                started[key := object()] = upcoming
+                self.forked.start(key, function, upcoming)
+                upcoming = next(waiting, None)
+            elif self.forked.running:
+                key, outcome = self.forked.finished()
+                outcomes[key] = outcome
+            else:  # no worker is left
+                yield from (function(*each) for each in chain(started.values(), [] if upcoming is None else [upcoming], waiting))
+                return
+
+    def _map_with_caller(self, function: Callable[[*Arguments], Result], waiting: Iterator[tuple[*Arguments]]) -> Iterator[Result]:
+        tasks = _Tasks[tuple[*Arguments], Result](waiting)
         tasks.take()  # the first one is the caller's
         for _ in range((self.jobs - 1) * TASKS_PER_WORKER):
             threading.Thread(target=self._feed, args=(function, tasks), name="distviz-pool", daemon=True).start()
         try:
-            if tasks.taken:
-                yield function(*tasks.taken.pop(0)[0])
+            yield function(*tasks.taken.pop(0)[0])
             while task := tasks.oldest(lambda each: function(*each)):
                 each, future, remote = task
-                yield self._repeat(function, each, future) if remote and future.exception() else future.result()
-            if tasks.error:
-                raise tasks.error
+                yield self._repeat(function, each, repr(future.exception())) if remote and future.exception() else future.result()
         finally:
             tasks.over.set()
 
-    def _repeat(self, function: Callable[[*Arguments], Result], each: tuple[*Arguments], failed: Future[Result]) -> Result:
+    def _repeat(self, function: Callable[[*Arguments], Result], each: tuple[*Arguments], failure: str) -> Result:
         result = function(*each)
         if not self._closed:
             self.close()
-            warnings.warn(f"A worker process failed, so the work continues on one core: {failed.exception()!r}", RuntimeWarning, 2)
+            warnings.warn(f"A worker process failed, so the work continues on one core: {failure}", RuntimeWarning, 2)
         return result
 
     def _feed(self, function: Callable[[*Arguments], Result], tasks: "_Tasks[tuple[*Arguments], Result]") -> None:
@@ -139,16 +170,12 @@ class _Tasks(Generic[Task, Result]):
         self._lock = threading.Lock()
         self.taken: list[tuple[Task, Future[Result], bool]] = []
         self.over = threading.Event()
-        self.error: Exception | None = None
 
     def take(self, remote: bool = False) -> tuple[Task, Future[Result], bool] | None:
         with self._lock:
-            try:
-                for each in self._waiting:
-                    self.taken.append(task := (each, Future[Result](), remote))
-                    return task
-            except Exception as error:  # perhaps in a feeding thread, so the caller raises it
-                self.error, self._waiting = error, iter(())
+            for each in self._waiting:
+                self.taken.append(task := (each, Future[Result](), remote))
+                return task
         return None
 
     def oldest(self, run: Callable[[Task], Result]) -> tuple[Task, Future[Result], bool] | None:
@@ -161,6 +188,14 @@ class _Tasks(Generic[Task, Result]):
                 self.over.set()
                 break
         return self.taken.pop(0) if self.taken else None
+
+
+def _until_error(arguments: Iterable[Task], errors: list[Exception]) -> Iterator[Task]:
+    """Arguments are read ahead, perhaps in another thread, so their error is kept until the earlier results have been returned."""
+    try:
+        yield from arguments
+    except Exception as error:
+        errors.append(error)
 
 
 def _start(workers: int) -> "ProcessPoolExecutor":

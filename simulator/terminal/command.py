@@ -5,6 +5,7 @@ import re
 import shlex
 import sys
 from collections.abc import Iterable, Mapping
+from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import NoReturn
 
@@ -86,6 +87,12 @@ class TerminalCommand(BaseCommand):
         no_color = bool(self.options["no_color"])
         self.screen, self.progress = Screen.of(self.stdout, no_color), Progress(self.stderr, no_color)
         return self.progress
+
+    def forking(self) -> AbstractContextManager[None]:
+        """A block, after `start`, in which pools fork their workers, unless the command was called inside another program."""
+        from simulator.python_api.forked_workers import allow_forking
+
+        return allow_forking(self.progress.paused) if self._called_from_command_line else nullcontext()
 
     def say(self, line: str) -> None:
         """Write a line that is no error to standard error."""

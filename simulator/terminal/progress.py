@@ -1,6 +1,9 @@
 """A progress bar on standard error. It appears only on a terminal and only once the work has taken a while, and leaves nothing behind."""
 
 import threading
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Protocol, TextIO, cast
 
 from django.core.management.base import OutputWrapper
@@ -26,10 +29,13 @@ class Progress:
         self._step = ("Loading", "")
         self._count: tuple[int, int | None] = (0, None)
         self._over = threading.Event()
-        self._thread = threading.Thread(target=self._draw, daemon=True) if self._screen.is_terminal and not is_dumb() else None
+        self._has_bar = self._screen.is_terminal and not is_dumb()
+        self._show_at = time.monotonic() + DELAY_S
+        self._thread: threading.Thread | None = None
 
     def __enter__(self) -> "Progress":
-        if self._thread:
+        if self._has_bar:
+            self._thread = threading.Thread(target=self._draw, daemon=True)
             self._thread.start()
         return self
 
@@ -42,16 +48,28 @@ class Progress:
         if self._thread and self._thread.is_alive():
             self._thread.join()
 
+    @contextmanager
+    def paused(self) -> Iterator[None]:
+        """End the bar's thread for this block, so that the process can fork."""
+        was_open = not self._over.is_set()
+        self.close()
+        try:
+            yield
+        finally:
+            if was_open:
+                self._over.clear()
+                self.__enter__()
+
     def step(self, title: str, unit: str = "") -> Update | None:
         """Begin a step that counts `unit`. Returns None if there is no bar."""
         self._step, self._count = (title, unit), (0, None)
-        return self._update if self._thread else None
+        return self._update if self._has_bar else None
 
     def _update(self, done: int, total: int | None = None) -> None:
         self._count = done, total
 
     def _draw(self) -> None:
-        if self._over.wait(DELAY_S):
+        if self._over.wait(max(0, self._show_at - time.monotonic())):
             return
         from rich import progress
         from rich.console import Console
@@ -69,8 +87,8 @@ class Progress:
                         bar.remove_task(task)
                     shown, task = step, bar.add_task(step[0], total=total, completed=done, count="", time="")
                 left_s, elapsed_s = bar.tasks[0].time_remaining, bar.tasks[0].elapsed or 0
-                time = f"{left_s:,.0f} s left" if left_s else f"{elapsed_s:,.0f} s"
-                bar.update(task, total=total, completed=done, count=_count(done, total, step[1]), time=time, refresh=True)
+                clock = f"{left_s:,.0f} s left" if left_s else f"{elapsed_s:,.0f} s"
+                bar.update(task, total=total, completed=done, count=_count(done, total, step[1]), time=clock, refresh=True)
                 self._over.wait(REDRAW_S)
 
 

@@ -1,6 +1,8 @@
 """`hunt`: the same result on any number of cores, a schedule that is minimal, and a useful failure in a user's pytest suite."""
 
+import json
 import os
+import random
 import re
 import subprocess
 import sys
@@ -8,9 +10,12 @@ import sys
 import pytest
 
 import distviz
-from simulator.python_api import pool
+from simulator.python_api import parallel_shrinking, pool
+from simulator.python_api.forked_workers import Outcome
+from simulator.scenarios.hunts import minimization
 from tests.own_folder import example, opened
 from tests.python_api.test_runs import command_json
+from tests.terminal.processes import run
 from tests.test_tidy import ROOT
 
 pytestmark = pytest.mark.proof
@@ -53,6 +58,55 @@ def test_stopping_at_the_first_violation_gives_the_first_violating_seed(found, a
     assert (found.violations, found.failing_seed) == (1, found.seeds)
     assert distviz.hunt(found.scenario, seeds=found.seeds, jobs=1).summary == found.summary
     assert distviz.hunt(found.scenario, stop_at_first=True, jobs=2).summary == found.summary
+
+
+def test_the_command_forks_and_gives_the_sequential_result(found):
+    words = ("hunt", "two_phase_commit", "--set", "faulty=decides_when_in_doubt", "--set", "duration_s=1", "--stop-at-first", "--json")
+    result = run(*words, "--jobs", "3", python=["-X", "importtime"])
+    assert json.loads(result.out) == found.summary and found.summary["shrunk"]["tried"] > 2
+    assert sys.platform != "linux" or ("multiprocessing.popen_fork" in result.err and "loky" not in result.err)
+
+
+class ShuffledWorkers:
+    """Like ForkedWorkers, but the tasks finish in random order, and some fail."""
+
+    def __init__(self, most, rng):
+        self.most, self.rng, self.running, self.busiest = most, rng, {}, 0
+
+    def has_room(self):
+        return len(self.running) < self.most
+
+    def start(self, key, function, arguments):
+        self.running[key] = Outcome(failure="died") if self.rng.random() < 0.1 else Outcome(function(*arguments))
+        self.busiest = max(self.busiest, len(self.running))
+
+    def finished(self):
+        key = self.rng.choice(list(self.running))
+        return key, self.running.pop(key)
+
+
+@pytest.mark.parametrize("most", [0, 2, 7])
+def test_parallel_shrinking_equals_sequential_shrinking_whichever_attempt_finishes_first(most, monkeypatch):
+    monkeypatch.setattr(minimization, "TRIES_AT_MOST", 40)
+    states, busiest = set(), 0
+    for seed in range(60):
+        rng = random.Random(seed)
+        schedule = [{"at_ns": at_ns} for at_ns in range(rng.randrange(30))]
+        needed = [action for action in schedule if rng.random() < 0.15]
+
+        def attempt(actions, needed=needed, seed=seed):  # not monotonic, like a real system
+            reproduced = all(action in actions for action in needed) and random.Random(f"{seed}{actions}").random() < 0.8
+            return {"actions": actions, "breach": {"at_ns": len(actions)}} if reproduced else None
+
+        monkeypatch.setattr(minimization, "attempt", lambda _document, _seed, actions, *_rest, attempt=attempt: attempt(actions))
+        expected = began = {"seed": seed, "property": "", "actions": schedule, "size": 0, "place": 0, "shorter": False, "tried": 0,
+                            "state": "began"}
+        while expected["state"] not in minimization.OVER:
+            expected = minimization.step(None, expected)
+        workers = ShuffledWorkers(most, rng)
+        assert parallel_shrinking.finish(began, attempt, workers) == expected
+        states, busiest = states | {expected["state"]}, max(busiest, workers.busiest)
+    assert states == set(minimization.OVER) and busiest == most
 
 
 def test_the_failing_seed_replays_and_its_schedule_is_minimal(found):

@@ -1,19 +1,51 @@
 """The process pool: order, real parallelism, custom systems in workers, errors, and no process left behind."""
 
 import os
+import signal
+import subprocess
+import sys
 import threading
 
+import loky
 import psutil
 import pytest
 
 from simulator.engine.system import registered
-from simulator.python_api import pool
+from simulator.python_api import cores, pool
 from simulator.python_api.pool import Pool
 from tests.own_folder import example, opened
+from tests.test_tidy import ROOT
 
 pytestmark = pytest.mark.proof
 
 WAIT_S = 120
+FORKING = """
+import os, signal, sys, threading, warnings
+import psutil
+from simulator.python_api.forked_workers import allow_forking
+from simulator.python_api.pool import Pool
+
+CALLER, (READ, WRITE) = os.getpid(), os.pipe()
+
+def meet(number, fail=lambda: None):
+    if os.getpid() != CALLER and number < 2:  # task 0 cannot end until task 1 has begun
+        os.write(WRITE, b"x") if number else os.read(READ, 1)
+    if number == 3:
+        fail()
+    return number, os.getpid()
+
+def divide():
+    1 / 0
+
+def die():
+    if os.getpid() != CALLER:
+        os.kill(os.getpid(), signal.SIGKILL)
+
+def block():
+    os.write(1, b"busy\\n")
+    threading.Event().wait()
+"""
+needs_linux = pytest.mark.skipif(sys.platform != "linux", reason="workers are forked only on Linux")
 
 
 @pytest.fixture(autouse=True)
@@ -73,3 +105,87 @@ def test_short_work_starts_no_process(monkeypatch):
     monkeypatch.setattr(pool, "START_AFTER_S", WAIT_S)
     with Pool(4) as four:
         assert set(four.map(os.getpid, [()] * 50)) == {os.getpid()} and list(four.map(os.getpid, [])) == []
+
+
+def forking(program: str) -> subprocess.Popen[str]:
+    """pytest's own process has threads, so it cannot fork."""
+    return subprocess.Popen([sys.executable, "-c", FORKING + program], cwd=ROOT, text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+
+
+def passes(program: str) -> None:
+    with forking(program) as process:
+        try:
+            assert (process.communicate(timeout=WAIT_S)[1], process.returncode) == ("", 0)
+        finally:
+            process.kill()
+
+
+@needs_linux
+def test_forked_workers_run_together_keep_the_order_and_end():
+    passes("""
+with allow_forking(), Pool(3) as three:
+    assert list(three.map(os.getpid, [()])) == [CALLER] and not psutil.Process().children()
+    numbers, pids = zip(*three.map(meet, ((number,) for number in range(30))))
+    assert numbers == tuple(range(30)) and CALLER not in pids and pids[0] != pids[1] and len(set(pids)) <= 3
+    assert next(three.map(abs, [(-1,), (-2,), (-3,)])) == 1  # its other results must not appear in the next map
+    assert list(three.map(abs, [(-4,), (-5,), (-6,)])) == [4, 5, 6]
+assert not psutil.Process().children() and "loky" not in sys.modules
+""")
+
+
+@needs_linux
+def test_a_forked_workers_error_is_raised_in_its_turn_and_its_death_is_survived():
+    passes("""
+import traceback
+results = []
+try:
+    with allow_forking(), Pool(2) as two:
+        results.extend(number for number, _ in two.map(meet, [(number, divide) for number in range(9)]))
+except ZeroDivisionError as error:
+    results.append(traceback.extract_tb(error.__traceback__)[-1].name)
+assert results == [0, 1, 2, "divide"]
+with allow_forking(), Pool(2) as two, warnings.catch_warnings(record=True) as caught:
+    assert [number for number, _ in two.map(meet, [(number, die) for number in range(9)])] == list(range(9))
+assert ["continues on one core" in str(warning.message) for warning in caught] == [True] and not psutil.Process().children()
+""")
+
+
+@needs_linux
+def test_nothing_is_forked_without_permission_or_beside_a_thread():
+    passes("""
+assert not Pool(2).forked.has_room()
+with allow_forking():
+    assert not Pool(1).forked.has_room()
+    threading.Thread(target=threading.Event().wait, daemon=True).start()
+    assert not Pool(2).forked.has_room() and list(Pool(2).map(abs, [(-1,), (-2,)])) == [1, 2]
+""")
+
+
+@needs_linux
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL], ids=lambda number: number.name)
+def test_busy_forked_workers_end_with_the_caller(number):
+    with forking("with allow_forking(), Pool(2) as two: list(two.map(block, [(), ()]))") as process:
+        try:
+            assert process.stdout.readline() and process.stdout.readline()
+            process.send_signal(number)
+            process.communicate(timeout=WAIT_S)  # it returns once no worker has the pipes open
+        finally:
+            process.kill()
+    assert process.returncode == -number
+
+
+@pytest.mark.parametrize(("files", "expected"), [
+    ({}, 8), ({"cpu.max": "max 100000"}, 8), ({"cpu.max": "250000 100000"}, 3), ({"cpu.max": "1600000 100000"}, 8),
+    ({"cpu/cpu.cfs_quota_us": "-1", "cpu/cpu.cfs_period_us": "100000"}, 8),
+    ({"cpu/cpu.cfs_quota_us": "50000", "cpu/cpu.cfs_period_us": "100000"}, 1)])
+def test_cores_are_limited_by_a_containers_quota(files, expected, tmp_path, monkeypatch):
+    monkeypatch.delenv("LOKY_MAX_CPU_COUNT", raising=False)
+    assert cores.usable_cores() == loky.cpu_count()
+    (tmp_path / "cpu").mkdir()
+    for name, text in files.items():
+        (tmp_path / name).write_text(f"{text}\n")
+    monkeypatch.setattr(cores, "CGROUP", tmp_path)
+    monkeypatch.setattr(os, "sched_getaffinity", lambda _pid: set(range(8)), raising=False)
+    assert cores.usable_cores() == expected
+    monkeypatch.setenv("LOKY_MAX_CPU_COUNT", "2")
+    assert cores.usable_cores() == min(2, expected)

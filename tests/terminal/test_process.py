@@ -38,6 +38,7 @@ def test_ctrl_c_ends_a_hunt_with_its_workers_and_its_progress_bar():
     try:
         before = read(reading, lambda data: b" of 10,000,000 seeds" in data and psutil.Process(process.pid).children())
         children = psutil.Process(process.pid).children(recursive=True)
+        are_forked = [child.cmdline() == psutil.Process(process.pid).cmdline() for child in children]
         os.killpg(process.pid, signal.SIGINT)
         after = read(reading)  # it ends once no process has the terminal open
         assert process.communicate()[0] == b"" and process.returncode == 130
@@ -45,6 +46,7 @@ def test_ctrl_c_ends_a_hunt_with_its_workers_and_its_progress_bar():
         process.kill()
         os.close(reading)
     assert children and b"Searching" in before
+    assert sys.platform != "linux" or are_forked == [True, True], "the bar's thread does not prevent forking"
     assert b"Traceback" not in after and b"Warning" not in after and b"Interrupted." in after
     assert b"\x1b[?25h" in after, "the cursor is visible again"
 

@@ -65,15 +65,29 @@ def begin(document: ScenarioDocument, seed: int, property_key: str) -> dict:
 
 def step(document: ScenarioDocument, shrinking: dict, beat: Callable[[], None] = lambda: None) -> dict:
     """`shrinking` after one more try. `beat` is called on the way, often; it may raise to end the try."""
+    left = next_schedule(shrinking)
+    return advanced(shrinking, None if left is None else attempt(document, shrinking["seed"], left, shrinking["property"], beat))
+
+
+def next_schedule(shrinking: dict) -> list[dict] | None:
+    """The actions that the next step attempts, or None if that step needs no attempt."""
+    actions, size, place = shrinking["actions"], shrinking["size"], shrinking["place"]
     if shrinking["state"] == "began":
-        return _whole(document, shrinking, beat)
+        return actions
+    if shrinking["tried"] >= TRIES_AT_MOST or place >= len(actions):
+        return None
+    return actions[:place] + actions[place + size:]
+
+
+def advanced(shrinking: dict, broken: dict | None) -> dict:
+    """`shrinking` after its next step, given what `attempt` returned for `next_schedule`."""
+    if shrinking["state"] == "began":
+        return _whole(shrinking, broken)
     if shrinking["tried"] >= TRIES_AT_MOST:
         return shrinking | {"state": "exhausted"}
     actions, size, place = shrinking["actions"], shrinking["size"], shrinking["place"]
     if place >= len(actions):
         return _next_pass(shrinking)
-    left = actions[:place] + actions[place + size:]
-    broken = attempt(document, shrinking["seed"], left, shrinking["property"], beat)
     tried = shrinking | {"tried": shrinking["tried"] + 1}
     if broken is None:
         return tried | {"place": place + size}
@@ -109,8 +123,7 @@ def scheduled(document: ScenarioDocument, shrinking: dict) -> ScenarioDocument:
     return _with_options(made.model_copy(update={"seed": shrinking["seed"]}), made.options)
 
 
-def _whole(document: ScenarioDocument, shrinking: dict, beat: Callable[[], None]) -> dict:
-    broken = attempt(document, shrinking["seed"], shrinking["actions"], shrinking["property"], beat)
+def _whole(shrinking: dict, broken: dict | None) -> dict:
     if broken is None:
         return shrinking | {"state": "lost", "tried": 1}
     # All at once first: a promise that is broken without any Action needs no second try.

@@ -90,8 +90,9 @@ class Command(TerminalCommand):
         pairs = [pair.partition("=") for pair in texts(self.options, "pairs")]
         resampling = {key: value_of(text) for key, _equals, text in pairs if key.endswith("resampled")}  # else the API turns it on
         try:
-            return experiment(scenario, axes or None, options=resampling, seeds=seeds, first_seed=first_seed, warm_up_s=warm_up_s,
-                              jobs=jobs, server=server, token=token, progress=self.progress.step("Simulating", "runs"))
+            with self.forking():
+                return experiment(scenario, axes or None, options=resampling, seeds=seeds, first_seed=first_seed, warm_up_s=warm_up_s,
+                                  jobs=jobs, server=server, token=token, progress=self.progress.step("Simulating", "runs"))
         except DistvizError as error:
             raise CommandError(_in_flags(error, scenario.document, values)) from None
 

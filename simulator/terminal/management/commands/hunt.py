@@ -3,6 +3,7 @@
 import json
 from argparse import ArgumentParser
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -17,6 +18,7 @@ from simulator.terminal.errors import with_flag
 from simulator.terminal.fields import Fields
 
 if TYPE_CHECKING:
+    from simulator.python_api.pool import Pool
     from simulator.scenarios.document import ScenarioDocument
 
 Result = dict[str, object]
@@ -26,6 +28,8 @@ class Command(TerminalCommand, hunt.Command):
     """Searches seeds for a violation."""
 
     _seeds: range
+    _cleanup: ExitStack
+    _pool: "Pool"
     _from_server: tuple[Result | None] | None
     _failing: "ScenarioDocument | None"
     _violation_ns: int
@@ -44,7 +48,7 @@ class Command(TerminalCommand, hunt.Command):
         path = output_path(options)
         if options.get("stop_at_first") and options.get("server") is not None:
             raise CommandError("A server always runs all seeds, so --stop-at-first cannot be combined with --server.")
-        with compile_at_once(), self.start():
+        with compile_at_once(), self.start(), self.forking(), ExitStack() as self._cleanup:
             super().handle(*args, **options)
         if self._failing is None:
             if path or options.get("open"):
@@ -89,13 +93,15 @@ class Command(TerminalCommand, hunt.Command):
 
     def _search(self, document: "ScenarioDocument", seeds: range, model: str) -> Result:
         from simulator.python_api.errors import DistvizError
-        from simulator.python_api.hunt_search import search_seeds
+        from simulator.python_api.hunt_search import pool_for, search_with
 
         jobs, server, token = workers(self.options)
         self._seeds, self._from_server, update = seeds, None, self.progress.step("Searching", "seeds")
         try:
             if server is None:
-                tally = search_seeds(document, seeds, model, jobs, update, bool(self.options.get("stop_at_first")))
+                stop_at_first = bool(self.options.get("stop_at_first"))
+                self._pool = self._cleanup.enter_context(pool_for(seeds, jobs, stop_at_first))
+                tally = search_with(self._pool, document, seeds, model, update, stop_at_first)
                 self._seeds = seeds[:Fields(tally).count("done")]
                 return tally
             from simulator.python_api.remote import remote_hunt
@@ -110,14 +116,17 @@ class Command(TerminalCommand, hunt.Command):
             raise
 
     def _shrink(self, document: "ScenarioDocument", tally: Result) -> Result | None:
-        from simulator.scenarios.hunts.minimization import shrink
+        from simulator.python_api.hunt_search import shrink_with
 
         try:
-            return self._from_server[0] if self._from_server else shrink(document, tally, self.progress.step("Shrinking", "attempts"))
+            if self._from_server:
+                return self._from_server[0]
+            return shrink_with(self._pool, document, tally, self.progress.step("Shrinking", "attempts"))
         except Exception as error:
             self._report_exception(error, document, shrinking=True)
             raise
         finally:
+            self._cleanup.close()
             self.progress.close()
 
     def _output(self, found: Result, document: "ScenarioDocument", as_json: bool) -> str:
