@@ -40,13 +40,24 @@ def execute(argv: list[str]) -> None:
     if argv[1:2] and argv[1] in STANDALONE and not _needs_settings(argv[2:]):
         os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # as in distviz/celery.py; NumPy also loads faster
         os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")  # looking for them reads the metadata of every package
-        gc.set_threshold(GC_THRESHOLD, *gc.get_threshold()[1:])
+        _tune_garbage_collection()
         if module := _module_of(argv[1]):
             _run_standalone(module, argv)
             return
     from django.core.management import execute_from_command_line
 
     execute_from_command_line(argv)
+
+
+def _tune_garbage_collection() -> None:
+    """Collect rarely, and exempt what exists before the first collection: that is imported code, and searching it takes 20 ms."""
+
+    def exempt_imports(_phase: str, _details: dict[str, int]) -> None:
+        gc.callbacks.remove(exempt_imports)
+        gc.freeze()
+
+    gc.set_threshold(GC_THRESHOLD, *gc.get_threshold()[1:])
+    gc.callbacks.append(exempt_imports)
 
 
 def _needs_settings(words: list[str]) -> bool:
