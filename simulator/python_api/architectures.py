@@ -2,10 +2,11 @@
 
 import os
 from collections.abc import Mapping, Sequence
+from numbers import Real
 from typing import TypeAlias
 
 from simulator.importers.detection import kind_of_file
-from simulator.python_api.arguments import File, file_name
+from simulator.python_api.arguments import File, file_name, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.scenarios import Scenario, load_scenario
 from simulator.runs.kernels import compile_on_demand
@@ -26,7 +27,8 @@ def read_traces(path: File | Sequence[File], *, cores: Cores = None, sampling_ra
 
 def read_compose(path: File | Sequence[File], *, cores: Cores = None, rate_per_s: float | None = None) -> Scenario:
     """An architecture scenario from a Compose file or Kubernetes manifests, under a load of `rate_per_s` requests per second."""
-    return _architecture(path, False, cores, None, rate_per_s)
+    require_type("rate_per_s", rate_per_s, Real | None, "a number")
+    return _architecture(path, False, cores, None, None if rate_per_s is None else float(rate_per_s))
 
 
 def _architecture(path: File | Sequence[File], traces: bool, cores: Cores, sampling_rate: str | None, rate_per_s: float | None) -> Scenario:

@@ -1,11 +1,13 @@
 """Converts the API's Python arguments to the JSON values that scenarios hold."""
 
+import inspect
 import json
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from math import isfinite
 from numbers import Integral, Real
-from typing import TypeAlias
+from types import UnionType
+from typing import TypeAlias, cast
 
 from simulator.engine.clock import S, ns_from_s
 from simulator.python_api.errors import DistvizError
@@ -73,8 +75,33 @@ def file_name(path: object) -> str:
 
 def require_choice(name: str, value: object, choices: Sequence[str]) -> None:
     """Raise DistvizError, with the closest choice, unless `value` is one of `choices`."""
-    if value not in choices:
+    if not isinstance(value, str) or value not in choices:
         raise DistvizError(f"{name} must be one of: {', '.join(choices)}. {did_you_mean(str(value), choices)}".strip(), name)
+
+
+def require_type(name: str, value: object, kind: type | UnionType, wanted: str) -> None:
+    """Raise DistvizError unless `value` is a `kind`, which `wanted` describes. True and False do not count as numbers."""
+    if not isinstance(value, kind) or (isinstance(value, bool) and kind is not bool):
+        raise DistvizError(f"{name} must be {wanted}, not {type(value).__name__}.", name)
+
+
+def check_progress(progress: object) -> None:
+    """Raise DistvizError unless `progress` is None or can be called with two arguments."""
+    if progress is None:
+        return
+    try:
+        inspect.signature(cast(Callable[..., object], progress)).bind(0, 1)
+    except ValueError:
+        pass  # some built-in functions have no signature
+    except TypeError:
+        raise DistvizError("progress must be a function of the work done and the total, such as lambda done, total: print(done / total).",
+                           "progress") from None
+
+
+def check_token(server: str | None, token: str | None) -> None:
+    """Raise DistvizError for a token that would be ignored."""
+    if token is not None and server is None:
+        raise DistvizError("token is only used with server. Pass the server's URL too.", "server")
 
 
 def _text(value: object, key: str) -> str:

@@ -13,7 +13,7 @@ from simulator.judges.consistency.objects.kind import KINDS, recognised
 from simulator.judges.consistency.verdict import MODELS, NO, UNKNOWN, YES
 from simulator.judges.delivery.judging import GUARANTEES
 from simulator.python_api import display
-from simulator.python_api.arguments import as_json, require_choice
+from simulator.python_api.arguments import as_json, require_choice, require_type
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
 from simulator.python_api.runs import Run
 from simulator.python_api.tables import Table
@@ -66,6 +66,7 @@ class Check:
 
     def holds(self, model: str) -> bool | None:
         """Whether `model` holds in every history, or None if it is undecided."""
+        require_type("model", model, str, "a string")
         results = {row["verdict"] for _, row in self._rows() if row["model"] == model}
         if not results:
             checked = dict.fromkeys(str(row["model"]) for _, row in self._rows())
@@ -119,6 +120,7 @@ def check(history: HistorySource, models: str | Sequence[str] = (), *, initial: 
     initial: the value before the first write. By default None, unless only one other value is consistent with the history.
     data_type: what the operations act on, if their names are ambiguous.
     """
+    require_type("models", models, Iterable, "the name of a model or a list of names")
     wanted = [models] if isinstance(models, str) else list(models)
     for model in wanted:
         require_choice("model", model, ALL_MODELS)

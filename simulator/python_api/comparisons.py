@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
 from simulator.python_api import display
-from simulator.python_api.arguments import ActionLike, Options
+from simulator.python_api.arguments import ActionLike, Options, check_progress
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.runs import Run, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
@@ -123,6 +123,7 @@ def compare(scenario: Source, lanes: Sequence[str] | Mapping[str, Options] | Non
     lanes: options by label, or names: strategies, planted bugs or "current". By default, the lanes that the scenario suggests.
     The other arguments apply to all lanes, as in `load_scenario`.
     """
+    check_progress(progress)
     suggested = load_scenario(scenario)
     base = load_scenario(suggested, options, seed=seed, actions=actions, objective=objective)
     variants = {label: _lane(base, label, changes) for label, changes in _lanes(suggested, lanes).items()}

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable
 from html import escape
 from pathlib import Path
 
+from simulator.python_api.arguments import file_name
 from simulator.python_api.errors import DistvizError
 from simulator.python_api.tables import Table, printable
 
@@ -48,6 +49,7 @@ def inline_stage(page: Callable[[], str], kernel: str, events: int) -> str:
 
 def save_page(page: Callable[[], str], path: str | os.PathLike[str]) -> None:
     """Write an HTML page. Another suffix would suggest another format, so it is refused."""
-    if Path(path).suffix.lower() not in (".html", ".htm"):
+    file = Path(file_name(path))
+    if file.suffix.lower() not in (".html", ".htm"):
         raise DistvizError("save() writes the stage, so the name must end in .html. For the scenario file, use .scenario.save().", "path")
-    Path(path).write_text(page(), encoding="utf-8")
+    file.write_text(page(), encoding="utf-8")

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, cast
 
 from simulator.python_api import display, experiment_tables
-from simulator.python_api.arguments import as_int
+from simulator.python_api.arguments import as_int, file_name
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.experiment_runner import LocalExperiment
 from simulator.python_api.experiment_summary import Summary, summarise
@@ -112,9 +112,10 @@ class Experiment:
         """Write `cells` to a .csv file, `summary` to a .json file, the report to an .html file, or the chart to an .svg file."""
         writers = {".json": lambda: json.dumps(self.summary, indent=1, ensure_ascii=False) + "\n",
                    ".csv": self._csv, ".html": self.html, ".htm": self.html, ".svg": self.chart}
-        if (write := writers.get(Path(path).suffix.lower())) is None:
+        file = Path(file_name(path))
+        if (write := writers.get(file.suffix.lower())) is None:
             raise DistvizError("The name must end in .csv (the cells), .json (the results), .html (the report) or .svg (a chart).", "path")
-        Path(path).write_text(write(), encoding="utf-8", newline="")
+        file.write_text(write(), encoding="utf-8", newline="")
 
     def _csv(self) -> str:
         from simulator.web.spreadsheet import cell

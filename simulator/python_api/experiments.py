@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TypeAlias, cast
 
-from simulator.python_api.arguments import ActionLike, Options, as_json
+from simulator.python_api.arguments import ActionLike, Options, as_json, check_progress, check_token
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.experiment_axes import expanded_axis
 from simulator.python_api.experiment_results import Experiment
@@ -45,8 +45,8 @@ def experiment(scenario: Source, axes: Axes | None = None, *, options: Options |
     sizing: search for the fewest servers that meet the SLO, such as {"low": 2, "high": 16, "below_ms": 500, "lost": 1}.
     jobs: the number of processes, by default one per core. server, token: use that server's workers instead. Results are identical.
     """
-    if token is not None and server is None:
-        raise DistvizError("token is only used with server. Pass the server's URL too.", "server")
+    check_progress(progress)
+    check_token(server, token)
     if sizing is not None and not isinstance(sizing, Mapping):
         raise DistvizError('sizing must be a mapping, such as {"low": 2, "high": 16, "below_ms": 500}.', "sizing")
     loaded = _load(scenario, options, objective, duration_s, warm_up_s, actions)

@@ -8,7 +8,7 @@ from typing import cast
 
 from simulator.judges.consistency.verdict import MODELS
 from simulator.python_api import display
-from simulator.python_api.arguments import ActionLike, Options, as_int, as_pairs, require_choice
+from simulator.python_api.arguments import ActionLike, Options, as_int, as_pairs, check_progress, check_token, require_choice, require_type
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
 from simulator.python_api.hunt_search import Shrinking, Tally, search_seeds
 from simulator.python_api.pool import Progress
@@ -157,6 +157,9 @@ def hunt(scenario: Source, options: Options | None = None, *, seeds: int = 1000,
     jobs: the number of processes, by default one per core. server, token: use that server's workers instead. Results are identical.
     """
     seeds, first_seed = as_int(seeds), as_int(first_seed)
+    check_progress(progress)
+    check_token(server, token)
+    require_type("stop_at_first", stop_at_first, bool, "True or False")
     if model is not None:
         require_choice("model", model, MODELS)
     if server is not None and stop_at_first:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING
 
-from simulator.python_api.arguments import File, as_int, as_json, file_name
+from simulator.python_api.arguments import File, as_int, as_json, file_name, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.tables import Table
 from simulator.runs.kernels import compile_on_demand
@@ -93,6 +93,7 @@ class Log:
 
 def read_proxy_config(path: File, upstream: str | None = None) -> ProxyConfig:
     """Read nginx.conf, the output of `nginx -T`, haproxy.cfg or Envoy YAML. `upstream` selects one if there are several."""
+    require_type("upstream", upstream, str | None, "a string")
     with user_errors():
         return ProxyConfig(simulation_inputs.read_proxy_setup(file_name(path), upstream))
 
@@ -104,8 +105,9 @@ def read_log(path: File, mapping: Mapping[str, object] | None = None, *, proxy_c
     The other arguments describe the setup that wrote the log, so that service time can be separated from queueing time: its proxy
     configuration, the number of servers, the requests that each processes at a time, and the balancing strategy.
     """
-    if proxy_config is not None and not isinstance(proxy_config, ProxyConfig):
-        raise DistvizError("proxy_config must be the result of read_proxy_config().", "proxy_config")
+    require_type("mapping", mapping, Mapping | None, "a dictionary")
+    require_type("proxy_config", proxy_config, ProxyConfig | None, "the result of read_proxy_config()")
+    require_type("strategy", strategy, str | None, "a string")
     servers, workers = (None if count is None else as_int(count) for count in (servers, workers))
     for name, count in (("servers", servers), ("workers", workers)):
         if count is not None and (type(count) is not int or count < 1):

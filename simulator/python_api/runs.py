@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Self, cast
 
 from simulator.engine.measure import compared
 from simulator.python_api import display, run_tables
-from simulator.python_api.arguments import ActionLike, Options, require_choice
+from simulator.python_api.arguments import ActionLike, Options, check_progress, require_choice, require_type
 from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table, flattened
@@ -110,6 +110,7 @@ class Run:
 
     def table(self, name: str) -> Table:
         """One of `table_names`."""
+        require_type("name", name, str, "a string")
         if name not in self.table_names:
             raise DistvizError(f"A run of {self.scenario.system} has no table {name}. Its tables are: {', '.join(self.table_names)}.")
         if name == "metrics":
@@ -142,6 +143,7 @@ class Run:
 
     def explain(self, invariant: str | None = None) -> Table:
         """The chain of events that caused the violation of `invariant`, by default the earliest one."""
+        require_type("invariant", invariant, str | None, "a string")
         violated = [violation.invariant for violation in self.violations]
         if not violated or invariant not in (None, *violated):
             raise DistvizError(f"The violated invariants are: {', '.join(violated)}." if violated else "No invariant was violated.")
@@ -196,6 +198,7 @@ class Run:
 def simulate(scenario: Source, options: Options | None = None, *, seed: int | None = None, actions: Iterable[ActionLike] = (),
              objective: str | None = None, progress: "Progress | None" = None) -> Run:
     """Run a scenario to its end. The arguments are those of `load_scenario`; `progress` gets simulated nanoseconds."""
+    check_progress(progress)
     loaded = load_scenario(scenario, options, seed=seed, actions=actions, objective=objective)
     inputs = loaded.inputs
     with user_errors(), compile_on_demand():

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, TypeAlias
 
 from simulator.engine.action import Action
 from simulator.engine.system import find_system, system_keys, system_named
-from simulator.python_api.arguments import ActionLike, Options, action_document, as_json, as_pairs, file_name, require_choice
+from simulator.python_api.arguments import ActionLike, Options, action_document, as_json, as_pairs, file_name, require_choice, require_type
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.notebook_systems import system_key
 from simulator.python_api.readers import Log, ProxyConfig
@@ -85,7 +85,7 @@ class Scenario:
 
     def save(self, path: str | os.PathLike[str]) -> None:
         """Write the scenario file, which `distviz simulate` and the browser read."""
-        Path(path).write_text(json.dumps(self.to_dict(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+        Path(file_name(path)).write_text(json.dumps(self.to_dict(), indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
 
     def __repr__(self) -> str:
         return f"<Scenario {self.title!r}: {self.system}, {self.document.duration_s:g} s, seed {self.seed}>"
@@ -106,10 +106,11 @@ def load_scenario(scenario: Source, options: Options | None = None, *, seed: int
     log: replayed in place of the recording that the scenario names.
     servers: the number of a load balancer's servers, or a change such as "+2".
     """
-    for name, value, kind in (("log", log, Log), ("proxy_config", proxy_config, ProxyConfig), ("objective", objective, str)):
-        if value is not None and not isinstance(value, kind):
-            wanted = "a string" if kind is str else f"the result of read_{name}()"
-            raise DistvizError(f"{name} must be {wanted}, not {type(value).__name__}.", name)
+    require_type("actions", actions, Iterable, "a list of (seconds, kind, target)")
+    require_type("objective", objective, str | None, "a string")
+    require_type("log", log, Log | None, "the result of read_log()")
+    require_type("proxy_config", proxy_config, ProxyConfig | None, "the result of read_proxy_config()")
+    require_type("preset", preset, str | None, "a string")
     if isinstance(scenario, Log):
         log, proxy_config = scenario, proxy_config or scenario.proxy_config
     elif isinstance(scenario, ProxyConfig):
