@@ -14,7 +14,8 @@ from simulator.judges.consistency.verdict import MODELS, NO, UNKNOWN, YES
 from simulator.judges.delivery.judging import GUARANTEES
 from simulator.python_api import display
 from simulator.python_api.arguments import as_json, require_choice, require_type
-from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
+from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.outcome import Outcome
 from simulator.python_api.runs import Run
 from simulator.python_api.tables import Table
 from simulator.runs.histories import files, verdicts
@@ -31,7 +32,7 @@ MAX_ARCHIVE_BYTES = 1024**3
 RESULTS = {YES: "holds", NO: "violated", UNKNOWN: "unknown"}
 
 
-class Check:
+class Check(Outcome):
     """The verdicts on one or several histories. `summary` has one entry per history, as `distviz judge --json` prints it."""
 
     def __init__(self, answers: Sequence[Row]) -> None:
@@ -82,12 +83,6 @@ class Check:
                 ids = set(cast(list[int], row["conflict"] or []))
                 return Table.from_rows(self._named(number) | operation for operation in self._operations[number] if operation["id"] in ids)
         return Table({})
-
-    def assert_ok(self) -> None:
-        """Raise InvariantViolation, an AssertionError, unless `ok`."""
-        __tracebackhide__ = True
-        if not self.ok:
-            raise InvariantViolation(repr(self))
 
     def __bool__(self) -> bool:
         raise TypeError("A Check is neither true nor false: use .ok or .assert_ok().")

@@ -10,11 +10,6 @@ from simulator.python_api.errors import DistvizError
 from simulator.python_api.tables import Table, printable
 
 
-def counted(count: int, noun: str) -> str:
-    """`count` with `noun` in the singular or plural."""
-    return f"{count:,} {noun}{'' if count == 1 else 's'}"
-
-
 def seconds(at_ns: int) -> str:
     """A simulated time."""
     return f"{at_ns / 1e9:,.6f}".rstrip("0").rstrip(".") + " s"

@@ -9,8 +9,9 @@ from typing import cast
 from simulator.judges.consistency.verdict import MODELS
 from simulator.python_api import display
 from simulator.python_api.arguments import ActionLike, Options, as_int, as_pairs, check_progress, check_token, require_choice, require_type
-from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
+from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.hunt_search import Shrinking, Tally, search_seeds
+from simulator.python_api.outcome import Outcome
 from simulator.python_api.pool import Progress
 from simulator.python_api.runs import Run, Violation, simulate
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
@@ -18,43 +19,38 @@ from simulator.python_api.tables import Table
 from simulator.runs.kernels import compile_at_once
 from simulator.scenarios.hunts import minimization, search
 from simulator.scenarios.hunts.rejection import check_model
-from simulator.scenarios.hunts.unchecked import unchecked_reason, unchecked_seeds
+from simulator.scenarios.hunts.unchecked import unchecked_seeds
+from simulator.scenarios.hunts.verdict import hunt_verdict, schedule_advice
+from simulator.scenarios.mistake import counted
 
 __all__ = ["Hunt", "hunt", "search_seeds"]
 
 Row = dict[str, object]
 
 
-class Hunt:
+class Hunt(Outcome):
     """The result of a fault-injection search. `summary` is what `distviz hunt --json` prints, and `scenario` has the nemesis on."""
 
-    def __init__(self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None) -> None:
+    def __init__(self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None, stop_at_first: bool = False) -> None:
         self.scenario = scenario
         self.seeds, self.violations = cast(int, tally["done"]), cast(int, tally["violations"])
         self.unchecked = unchecked_seeds(tally)
         self.rate, self.interval = self.violations / self.seeds, search.interval(self.violations, self.seeds)
         self.summary: Row = json.loads(json.dumps(
             tally | {"model": model, "rate": self.rate, "interval": self.interval, "shrunk": shrinking}))
-        self._model = model
+        self._model, self._stop_at_first = model, stop_at_first
         self._shrinking = shrinking if shrinking and shrinking["breach"] else None
 
     @property
     def ok(self) -> bool:
         """Whether no seed had a violation and at least one could be checked. That does not prove the system correct."""
-        return not self.violations and self.unchecked < self.seeds
+        return hunt_verdict(self.scenario.document, self.summary).outcome == "passed"
 
     @property
     def verdict(self) -> str:
         """The result, and how many seeds could not be checked."""
-        seeds, reason = display.counted(self.seeds, "seed"), unchecked_reason(self._model)
-        if self.unchecked == self.seeds:
-            return f"Nothing was checked in {seeds}: {reason}."
-        rest = f" {self.unchecked:,} of {seeds} could not be checked: {reason}." if self.unchecked else ""
-        if self.violations:
-            what = f"Consistency model {self._model}" if self._model else "Invariant"
-            return f"{what} violated in {self.violations:,} of {seeds}.{rest}"
-        checked = display.counted(self.seeds - self.unchecked, "seed")
-        return f"No violation of {self._model} in {checked}.{rest}" if self._model else f"No invariant violated in {checked}.{rest}"
+        verdict = hunt_verdict(self.scenario.document, self.summary)
+        return f"{verdict.sentence} {verdict.caveat}".strip()
 
     @property
     def violation(self) -> Violation | None:
@@ -77,7 +73,7 @@ class Hunt:
 
     @property
     def schedule(self) -> Table:
-        """The minimal fault schedule: without any one of its actions, the violation does not occur."""
+        """The minimal fault schedule: without any one of its actions, the violation does not occur, unless shrinking hit its limit."""
         actions = cast(list[Row], self._shrinking["actions"]) if self._shrinking else []
         return Table.from_rows(({"at_s": cast(int, action["at_ns"]) / 1e9} | {name: action[name] for name in ("kind", "target", "params")}
                                 for action in actions), ("at_s", "kind", "target", "params"))
@@ -106,12 +102,6 @@ class Hunt:
         document = minimization.scheduled(self.scenario.document, self._shrinking)
         return simulate(Scenario(replace(self.scenario.inputs, document=document, seed=None)))
 
-    def assert_ok(self) -> None:
-        """Raise InvariantViolation, an AssertionError, with the failing seed and the minimal fault schedule, unless `ok`."""
-        __tracebackhide__ = True
-        if not self.ok:
-            raise InvariantViolation(repr(self))
-
     def __bool__(self) -> bool:
         raise TypeError("A Hunt is neither true nor false: use .ok or .assert_ok().")
 
@@ -129,7 +119,7 @@ class Hunt:
             return [*lines, "There is no minimal fault schedule: the violation does not recur when the faults are replayed."]
         if not self.schedule:
             return [*lines, "Minimal fault schedule: empty. This seed needs no fault."]
-        size = f"{len(self.schedule)} of {display.counted(len(cast(list[Row], self._shrinking['schedule'])), 'action')}"
+        size = f"{len(self.schedule)} of {counted(len(cast(list[Row], self._shrinking['schedule'])), 'action')}"
         minimal = self._shrinking["state"] == "done"
         return [*lines, f"Minimal fault schedule ({size}):" if minimal else f"Reduced fault schedule ({size}; it may not be minimal):"]
 
@@ -137,7 +127,8 @@ class Hunt:
         if self.violation:
             faults = "only this schedule" if self.schedule else "no faults"
             minimal = [f"With {faults}: {self.minimal_violation}"] if self.minimal_violation not in (None, self.violation) else []
-            return [*minimal, f"To reproduce it, repeat the hunt with first_seed={self.violation.seed}, seeds=1."]
+            advice = schedule_advice(self._shrinking, "stop_at_first" if self._stop_at_first else "") if self._shrinking else ""
+            return [*minimal, *filter(None, [advice]), f"To reproduce it, repeat the hunt with first_seed={self.violation.seed}, seeds=1."]
         missed = [str(row["key"]) for row in self.table if row["kind"] == "coverage check" and not row["seeds"]]
         return [f"Coverage checks that no seed reached: {', '.join(missed)}."] if missed else []
 
@@ -176,4 +167,4 @@ def hunt(scenario: Source, options: Options | None = None, *, seeds: int = 1000,
             from simulator.python_api.remote import remote_hunt
 
             tally, shrinking = remote_hunt(server, token, document, first_seed, seeds, model or "", progress)
-    return Hunt(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None)), model or "", tally, shrinking)
+    return Hunt(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None)), model or "", tally, shrinking, stop_at_first)

@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, Self, cast
 from simulator.engine.measure import compared
 from simulator.python_api import display, run_tables
 from simulator.python_api.arguments import ActionLike, Options, check_progress, require_choice, require_type
-from simulator.python_api.errors import DistvizError, InvariantViolation, user_errors
+from simulator.python_api.errors import DistvizError, user_errors
+from simulator.python_api.outcome import Outcome
 from simulator.python_api.scenarios import Scenario, Source, load_scenario
 from simulator.python_api.tables import Table, flattened
 from simulator.runs.kernels import compile_on_demand
@@ -18,6 +19,8 @@ from simulator.runs.management.commands.simulate import read_as
 from simulator.runs.management.simulation_advice import advice_for
 from simulator.runs.told import told
 from simulator.scenarios import play
+from simulator.scenarios.hunts.unchecked import has_invariants
+from simulator.scenarios.mistake import counted
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Progress
@@ -47,7 +50,7 @@ class Violation:
         return f"{self.invariant} violated at {display.seconds(self.at_ns)}: {self.message}"
 
 
-class Run:
+class Run(Outcome):
     """A finished simulation. In Jupyter it displays the stage. `summary` is what `distviz simulate --json` prints."""
 
     def __init__(self, scenario: Scenario, summary: dict[str, object], warnings: Iterable[str] = ()) -> None:
@@ -85,7 +88,9 @@ class Run:
             sentences.append(str(summary["stability" if summary["stable"] is False else "service"]))
         if slo:
             sentences.append(str(slo["sentence"]))
-        events = display.counted(cast(int, summary["events"]), "event")
+        if not sentences and not has_invariants(self.scenario.document):
+            return "The run finished. It has no invariants."
+        events = counted(cast(int, summary["events"]), "event")
         return " ".join(sentences) or f"No invariant violated in {display.seconds(self.scenario.document.duration_ns)} ({events})."
 
     @cached_property
@@ -149,12 +154,6 @@ class Run:
             raise DistvizError(f"The violated invariants are: {', '.join(violated)}." if violated else "No invariant was violated.")
         facts = self.scenario.document.facts
         return self._again(lambda playing: run_tables.explanation(playing, facts, invariant or violated[0]))
-
-    def assert_ok(self) -> None:
-        """Raise InvariantViolation, an AssertionError, unless `ok`."""
-        __tracebackhide__ = True
-        if not self.ok:
-            raise InvariantViolation(repr(self))
 
     def html(self) -> str:
         """The stage as one HTML page that plays offline."""

@@ -18,11 +18,11 @@ from simulator.python_api.tables import Table, flattened
 from simulator.runs.custom_systems import folder
 from simulator.runs.custom_systems.keys import custom_scenario
 from simulator.runs.management import simulation_inputs
-from simulator.runs.management.scenario_files import builtin_files
 from simulator.runs.management.simulation_inputs import Inputs
 from simulator.runs.runs import documents
 from simulator.scenarios.default_scenario import default_scenario
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, in_language, parse
+from simulator.scenarios.files import builtin_files
 from simulator.scenarios.mistake import Mistake
 from simulator.scenarios.spelling import did_you_mean
 

@@ -3,6 +3,7 @@
 from simulator.engine.words import N_
 from simulator.runs import Phrase
 from simulator.runs.optional_django import get_language, gettext
+from simulator.scenarios.mistake import restored
 
 STORED_ONLY = (N_("Time limit reached: {most} s of compute time."), N_("The run needs more memory than the worker has available."),
                N_("Time limit reached: one seed takes more than {most} s to compute. Reduce duration_s."),
@@ -29,7 +30,7 @@ def kept(sentence: str) -> dict | str:
 
 def told(stored: dict | str) -> str:
     """What `kept` made, as a sentence in the language in force."""
-    return _phrase(stored).say(gettext) if isinstance(stored, dict) else stored
+    return restored(stored).say(gettext) if isinstance(stored, dict) else stored
 
 
 def told_summary(summary: dict | None) -> dict | None:
@@ -93,8 +94,3 @@ def _told_within(value):
     if isinstance(value, dict):
         return told(value) if value.keys() == {"template", "values"} else {name: _told_within(inner) for name, inner in value.items()}
     return [_told_within(inner) for inner in value] if isinstance(value, list) else value
-
-
-def _phrase(stored: dict) -> Phrase:
-    values = {name: _phrase(value) if isinstance(value, dict) else value for name, value in stored["values"].items()}
-    return Phrase(stored["template"], **values)

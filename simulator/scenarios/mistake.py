@@ -56,6 +56,18 @@ class Mistake(ValueError):
         return Mistake, (self.field, self.sentence, self.status)
 
 
+def restored(stored: dict) -> Phrase:
+    """The Phrase that was stored as {"template", "values"}. A value may be stored in the same way."""
+    values = {name: restored(value) if isinstance(value, dict) and "template" in value else value
+              for name, value in stored["values"].items()}
+    return Phrase(stored["template"], **values)
+
+
+def counted(count: int, noun: str) -> str:
+    """Such as "1 seed" or "1,000 seeds", for text that is only in English."""
+    return f"{count:,} {noun}{'' if count == 1 else 's'}"
+
+
 def _without_spaces(template: str, name: str, text: str) -> str:
     """Chinese sets a placeholder off with spaces. Drop them where `text` puts a Chinese character next to another."""
     if HAN.match(text):

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator
 
+from simulator.scenarios.mistake import counted
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Cell, Figure, Page, Styled, Tone
-from simulator.terminal.units import UNKNOWN, counted, duration, number, quantity, titled
+from simulator.terminal.units import UNKNOWN, duration, number, quantity, titled
 
 _LATENCIES = {"p50_ms": "p50", "p90_ms": "p90", "p99_ms": "p99", "mean_ms": "Mean"}
 _COLUMNS = {"time": "time", "duration": "latency", "demand": "service time", "upstream": "upstream time", "status": "status",

@@ -9,8 +9,7 @@ from django.core.management.base import CommandError
 
 from simulator.engine.system import System, find_system, registered, system_keys
 from simulator.runs.custom_systems import folder
-from simulator.runs.management.scenario_files import builtin_files
-from simulator.scenarios.files import BUILTIN
+from simulator.scenarios.files import BUILTIN, builtin_files
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.fields import Fields
 

@@ -1,12 +1,13 @@
 """The report of `hunt` on a terminal."""
 
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.hunts.unchecked import has_invariants, unchecked_reason
+from simulator.scenarios.hunts.verdict import hunt_verdict, schedule_advice
+from simulator.scenarios.mistake import counted
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Figure, Page, Styled, Tone
 from simulator.terminal.run_report import action_text, write_context, write_findings
 from simulator.terminal.run_verdict import Finding, invariant_sentence, violation_detail
-from simulator.terminal.units import counted, moment, number, percent, quantity
+from simulator.terminal.units import moment, number, percent, quantity
 
 
 def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fields, stop_at_first: bool = False) -> Finding:
@@ -27,6 +28,8 @@ def write_hunt(page: Page, document: ScenarioDocument, seeds: range, found: Fiel
         page.prose(Styled("The search stopped at the first failing seed, so the rate tends to be too high.", "dim"))
     if found.part("shrunk"):
         _schedule(page, found.part("shrunk"))
+        if advice := schedule_advice(found.part("shrunk").raw, "--stop-at-first" if stop_at_first else ""):
+            page.item(Tone.WARNING, advice)
     return findings[0]
 
 
@@ -36,23 +39,20 @@ def checked_nothing(found: Fields) -> bool:
 
 
 def _findings(document: ScenarioDocument, found: Fields) -> list[Finding]:
-    seeds, model = counted(found.count("done"), "seed"), found.text("model")
-    unchecked, reason = found.count("unchecked"), unchecked_reason(model)
-    skipped = [Finding(Tone.WARNING, f"{number(unchecked)} of {seeds} could not be checked: {reason}.")] if unchecked else []
-    if earliest := found.rows("earliest"):
-        key, seed, at = earliest[0].text("property"), earliest[0].text("seed"), moment(earliest[0].number("at_ns"))
-        what = f"Consistency model {model}" if model else "Invariant"
-        return [Finding(Tone.BAD, f"{what} violated in {number(found.number('violations'))} of {seeds}."),
-                Finding(Tone.BAD, f"Failing seed {seed}, at {at} with all its faults: {invariant_sentence(document, key)}",
-                        violation_detail(earliest[0])), *skipped]
+    verdict = hunt_verdict(document, found.raw)
+    caveats = [Finding(Tone.WARNING, verdict.caveat)] if verdict.caveat else []
+    if verdict.outcome == "unchecked":
+        return [Finding(Tone.WARNING, verdict.sentence)]
+    if verdict.outcome == "violated":
+        earliest = found.rows("earliest")[0]
+        seed, at = earliest.text("seed"), moment(earliest.number("at_ns"))
+        failing = f"Failing seed {seed}, at {at} with all its faults: {invariant_sentence(document, earliest.text('property'))}"
+        return [Finding(Tone.BAD, verdict.sentence), Finding(Tone.BAD, failing, violation_detail(earliest)), *caveats]
     checks = [check for check in document.facts.properties if check.applies(document.options)]
-    if checked_nothing(found) or not (model or has_invariants(document)):
-        return [Finding(Tone.WARNING, f"Nothing was checked in {seeds}: {reason}.")]
-    checked = counted(found.count("done") - unchecked, "seed")
-    missed = sum(not (check.always or found.part("reached").count(check.key)) for check in checks)
-    verdict = Finding(Tone.GOOD, f"No violation of {model} in {checked}." if model else f"No invariant violated in {checked}.")
-    untested = Finding(Tone.WARNING, f"{counted(missed, 'coverage check')} never reached, so a bug there would not have been found.")
-    return [verdict, *skipped, untested] if missed else [verdict, *skipped]
+    if missed := sum(not (check.always or found.part("reached").count(check.key)) for check in checks):
+        untested = f"{counted(missed, 'coverage check')} never reached, so a bug there would not have been found."
+        caveats.append(Finding(Tone.WARNING, untested))
+    return [Finding(Tone.GOOD, verdict.sentence), *caveats]
 
 
 def _checks(page: Page, document: ScenarioDocument, found: Fields) -> None:
@@ -74,7 +74,7 @@ def _schedule(page: Page, shrunk: Fields) -> None:
         page.prose("None: the violation does not recur when the faults are replayed without the nemesis.")
         return
     size = f"{len(actions)} of {counted(len(shrunk.items('schedule')), 'action')}, after {counted(shrunk.count('tried'), 'attempt')}."
-    page.prose(Styled("The violation needs no fault." if not actions else f"{size} It may not be minimal." if state == "exhausted"
+    page.prose(Styled("The violation needs no fault." if not actions else size if state == "exhausted"
                       else f"{size} Without any one of them, the violation does not occur.", "dim"))
     violation, faults = shrunk.part("breach"), "only this schedule" if actions else "no faults"
     page.table((), [*((_time(action), action_text(action)) for action in actions),

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
+from simulator.scenarios.mistake import counted
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Cell, Figure, Page, Styled
-from simulator.terminal.units import UNKNOWN, counted, duration, number, percent, quantity, share_of, titled
+from simulator.terminal.units import UNKNOWN, duration, number, percent, quantity, share_of, titled
 
 ROWS_SHOWN = 20
 _OUTCOMES = {

@@ -7,12 +7,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from simulator.engine.action import Action
 from simulator.scenarios.content import in_language
 from simulator.scenarios.document import ScenarioDocument
+from simulator.scenarios.mistake import counted
 from simulator.terminal import advice_report, load_report
 from simulator.terminal.fields import Fields
 from simulator.terminal.load_report import failure_reasons, latency_figures
 from simulator.terminal.page import Figure, Page, Styled, Tone
 from simulator.terminal.run_verdict import Finding, findings, invariants
-from simulator.terminal.units import counted, moment, number, quantity, share_of, titled
+from simulator.terminal.units import moment, number, quantity, share_of, titled
 
 REFUSED_SHOWN = 10
 _LOSSES = {"lost": "Lost in the network", "cut": "Lost on failed links", "down": "Sent to crashed nodes", "dropped": "Dropped by an action"}

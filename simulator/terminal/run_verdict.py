@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from simulator.engine.properties import Property
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.mistake import Phrase
+from simulator.scenarios.mistake import counted, restored
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Tone
-from simulator.terminal.units import counted, moment, number, quantity
+from simulator.terminal.units import moment, number, quantity
 
 _SEVERITY = (Tone.BAD, Tone.GOOD, Tone.WARNING, Tone.NOTE)
 
@@ -46,14 +46,7 @@ def invariant_sentence(document: ScenarioDocument, key: str) -> str:
 
 def violation_detail(violation: Fields) -> str:
     """What happened when an invariant was violated."""
-    return _filled({"template": violation.text("template"), "values": violation.part("values").raw})
-
-
-def _filled(stored: object) -> str:
-    fields = Fields(stored)
-    values = {name: _filled(value) if isinstance(value, dict) and "template" in value else value
-              for name, value in fields.part("values").raw.items()}
-    return str(Phrase(fields.text("template"), **values))
+    return str(restored({"template": violation.text("template"), "values": violation.part("values").raw}))
 
 
 def _violations(document: ScenarioDocument, summary: Fields) -> Iterator[Finding]:

@@ -74,11 +74,6 @@ def quantity(value: object, unit: str = "") -> str:
     return f"{number(value)}/s" if unit == "1/s" else f"{number(value)} {unit}".rstrip()
 
 
-def counted(count: float, noun: str) -> str:
-    """Such as "1 seed" or "1,000 seeds"."""
-    return f"{number(count)} {noun}{'' if count == 1 else 's'}"
-
-
 def titled(key: str) -> str:
     """A title for a key that has none."""
     words = key.replace("_", " ").replace(".", ": ")

@@ -9,9 +9,9 @@ from django.core.management import CommandError, call_command
 
 from distviz.__main__ import COMMANDS, main
 from distviz.version import asks_for_version
-from simulator.runs.management.scenario_files import builtin_files
 from simulator.runs.models import Run
 from simulator.runs.scheduling import task_queue
+from simulator.scenarios.files import builtin_files
 from simulator.scenarios.library import builtin
 from tests.runs.test_retention import age
 from tests.stack import ROOT

@@ -9,7 +9,7 @@ from django.core.management import CommandError, call_command
 
 import distviz
 from simulator.python_api.hunts import Hunt
-from simulator.scenarios.hunts import search
+from simulator.scenarios.hunts import minimization, search, verdict
 from simulator.scenarios.hunts.rejection import checked
 from simulator.terminal.progress import _count
 from tests.own_folder import example, opened
@@ -77,6 +77,28 @@ def test_each_violation_is_shown_with_its_own_run(systems):
     words = ("hunt", "token-ring", "--systems", systems.path, "--first-seed", found.failing_seed, "--seeds", 1)
     assert f"violation with only the minimal schedule: {minimal.message}" in piped(*words)
     assert f"Violation with only this schedule: {minimal.message}" in flat(shown(*words))
+
+
+@pytest.mark.parametrize(("limit", "key", "sentence"), [
+    ((minimization, "TRIES_AT_MOST", 2), "shrinking incomplete", "Shrinking stopped at its limit of 2 attempts, so this schedule may not"),
+    ((verdict, "LONG_SCHEDULE", 0), "long schedule", "This schedule is long, although no single action can be removed.")],
+    ids=["exhausted", "long"])
+def test_a_schedule_that_is_long_or_not_minimal_comes_with_advice(monkeypatch, limit, key, sentence):
+    words = ("hunt", "two_phase_commit", "--set", "duration_s=1", "--set", "faulty=forgets_too_early", "--jobs", 1, "--stop-at-first")
+    assert "For a shorter one" not in piped(*words)
+    monkeypatch.setattr(*limit)
+    found = distviz.hunt("two_phase_commit", {"duration_s": 1, "faulty": "forgets_too_early"}, stop_at_first=True, jobs=1)
+    assert f"\n{key}: {sentence}" in piped(*words)
+    for text, remedy in ((piped(*words), "without --stop-at-first"), (flat(shown(*words)), "without --stop-at-first"),
+                         (repr(found), "without stop_at_first"),
+                         (piped(*words[:-1], "--first-seed", found.failing_seed, "--seeds", 1), "over more seeds")):
+        assert sentence in text and f"For a shorter one, hunt {remedy}:" in text
+
+
+def test_a_run_without_invariants_does_not_claim_that_they_held(systems):
+    systems.save("token_ring.py", RING.replace("(one_at_a_time, full_round)", "(full_round,)"))
+    sentence = distviz.simulate("token-ring").verdict
+    assert "no invariants" in sentence and sentence in flat(shown("simulate", "token-ring", "--systems", systems.path))
 
 
 def test_a_handlers_exception_is_short_on_a_terminal_and_can_be_repeated(systems, tmp_path_factory):

@@ -6,7 +6,7 @@ from django.core.management import CommandError
 import distviz
 from simulator.runs import Mistake
 from simulator.scenarios.document import FORMAT, parse
-from simulator.scenarios.library import builtin_files
+from simulator.scenarios.files import builtin_files
 from simulator.scenarios.spelling import similar
 from tests.terminal.screens import piped
 

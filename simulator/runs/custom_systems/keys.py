@@ -18,12 +18,13 @@ def custom_scenario(key: str) -> "ScenarioDocument | None":
     loaded = folder.current()
     if loaded is None:
         return None
+    from simulator.engine.system import system_keys
     from simulator.scenarios.default_scenario import default_scenario
-    from simulator.scenarios.library import builtin_files
+    from simulator.scenarios.files import builtin_files
 
     if key in loaded.scenarios:
         return loaded.scenarios[key]
-    if key in builtin_files() or Path(key).is_file():
+    if key in builtin_files(system_keys()) or Path(key).is_file():
         return None
     module, errors = key.replace("-", "_"), loaded.found.errors
     refused = errors.get(f"{key}.json") or errors.get(module) or errors.get(key)

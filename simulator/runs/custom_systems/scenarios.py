@@ -4,15 +4,15 @@ import json
 from collections.abc import Mapping
 from pathlib import Path
 
-from simulator.engine.system import System
+from simulator.engine.system import System, system_keys
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.custom_systems import files
 from simulator.runs.custom_systems.load_errors import LoadError, error_at, line_of
 from simulator.scenarios.default_scenario import DURATION_S, default_scenario  # noqa: F401  a released name
 from simulator.scenarios.document import ScenarioDocument, parse
+from simulator.scenarios.files import builtin_files
 from simulator.scenarios.json_lines import line_of_field
-from simulator.scenarios.library import builtin_files
 
 MAX_KEY_LENGTH = 80
 
@@ -23,7 +23,7 @@ def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str,
     errors: dict[str, LoadError] = {}
     for file in files.scenarios(folder):
         try:
-            if file.stem in builtin_files():
+            if file.stem in builtin_files(system_keys()):
                 raise Mistake("", Phrase(N_("{name} conflicts with a built-in name in distviz. Rename the file."), name=file.stem))
             found[file.stem] = parse(file.read_bytes())
         except Mistake as problem:
@@ -41,7 +41,7 @@ def scenarios_of(folder: Path, systems: Mapping[str, System]) -> tuple[dict[str,
 
 
 def _free(key: str, found: Mapping[str, ScenarioDocument]) -> str:
-    return f"{key}-first" if key in found or key in builtin_files() else key
+    return f"{key}-first" if key in found or key in builtin_files(system_keys()) else key
 
 
 def _line(file: Path, problem: Mistake) -> int:

@@ -11,12 +11,7 @@ from pkgutil import iter_modules
 from django.core.management.base import CommandError
 
 from simulator.parts.plugins import SYSTEMS, plugins
-from simulator.scenarios.files import json_files, plugin_folders, system_folders
-
-
-def builtin_files() -> dict[str, Path]:
-    """The file of every built-in scenario by its key, those of plugins included."""
-    return {file.stem: file for file in json_files(system_folders() + plugin_folders())}
+from simulator.scenarios.files import builtin_files
 
 
 def installed_systems() -> list[str]:

@@ -15,7 +15,8 @@ from simulator.scenarios.conformance.report import CheckResult, Finding, Report
 from simulator.scenarios.conformance.runner import attempt
 from simulator.scenarios.conformance.subject import Subject
 from simulator.scenarios.document import ScenarioDocument
-from simulator.scenarios.library import builtin_files, builtin_scenario
+from simulator.scenarios.files import builtin_files
+from simulator.scenarios.library import builtin_scenario
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.spelling import did_you_mean
 

@@ -14,10 +14,11 @@ from itertools import zip_longest
 from simulator.engine.clock import text_s
 from simulator.engine.script_systems import definitions
 from simulator.scenarios.conformance.fingerprints import Fingerprint, Step, fingerprint
-from simulator.scenarios.conformance.report import Finding, Location, counted, failure, warning
+from simulator.scenarios.conformance.report import Finding, Location, failure, warning
 from simulator.scenarios.conformance.runner import bounded, in_run
 from simulator.scenarios.conformance.source_rules import suspicious_lines
 from simulator.scenarios.conformance.subject import Case, Subject
+from simulator.scenarios.mistake import counted
 
 HASH_SEEDS = ("1", "2", "3")
 MAX_CONFIGS = 3

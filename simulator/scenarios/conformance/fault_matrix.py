@@ -9,11 +9,12 @@ from simulator.engine.clock import MS, S
 from simulator.engine.faults import FAULTS, in_flight
 from simulator.engine.nemesis import PALETTE
 from simulator.engine.simulation import plan
-from simulator.scenarios.conformance.report import Finding, counted, warning
+from simulator.scenarios.conformance.report import Finding, warning
 from simulator.scenarios.conformance.runner import Run, attempt, bounded, in_run, running
 from simulator.scenarios.conformance.scenario_runs import location_of, record
 from simulator.scenarios.conformance.subject import Subject
 from simulator.scenarios.document import with_config
+from simulator.scenarios.mistake import counted
 
 WHEN_NS = 100 * MS
 UNTIL_NS = 500 * MS

@@ -4,12 +4,12 @@ import ast
 from collections.abc import Iterator
 from itertools import cycle
 
-from simulator.scenarios.conformance.report import Finding, Location, counted, failure, warning
+from simulator.scenarios.conformance.report import Finding, Location, failure, warning
 from simulator.scenarios.conformance.runner import MAX_EVENTS, Run, bounded, in_run, running
 from simulator.scenarios.conformance.scenario_runs import location_of
 from simulator.scenarios.conformance.subject import Case, Subject
 from simulator.scenarios.conformance.syntax import argument, last_name
-from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.mistake import Mistake, counted
 
 MAX_SEEDS, EVENTS = 100, 60_000
 """A hunt in the correct version ends at whichever comes first."""

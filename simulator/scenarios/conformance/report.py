@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Literal, NamedTuple
 
+from simulator.scenarios.mistake import counted
+
 Severity = Literal["failure", "warning"]
 Status = Literal["passed", "warning", "failed", "skipped"]
 
@@ -136,8 +138,3 @@ def verdict_of(subject: str, findings: list[Finding]) -> str:
     failures = sum(finding.severity == "failure" for finding in findings)
     counts = [counted(count, noun) for count, noun in ((failures, "failure"), (len(findings) - failures, "warning")) if count]
     return f"{subject} {'failed' if failures else 'passed'}{': ' if counts else ''}{', '.join(counts)}."
-
-
-def counted(count: int, noun: str) -> str:
-    """The number with the noun in the singular or the plural."""
-    return f"{count:,} {noun}{'' if count == 1 else 's'}"

@@ -6,11 +6,12 @@ from contextlib import ExitStack, contextmanager
 
 from simulator.engine.plain import plain
 from simulator.engine.totals import totals
-from simulator.scenarios.conformance.report import Finding, Location, counted, warning
+from simulator.scenarios.conformance.report import Finding, Location, warning
 from simulator.scenarios.conformance.runner import MAX_EVENTS, Run, attempt, in_run, running
 from simulator.scenarios.conformance.source_rules import may_see_other_nodes
 from simulator.scenarios.conformance.strict import isolated, strictly
 from simulator.scenarios.conformance.subject import Case, Subject
+from simulator.scenarios.mistake import counted
 
 TOTAL_EVENTS = 3 * MAX_EVENTS
 STORM_MESSAGES = 500

@@ -13,10 +13,11 @@ from simulator.parts.balancing.strategies import LOAD, MEMORY_COLUMNS, SHARED_CE
 from simulator.parts.jit.object_view import only_indexes
 from simulator.scenarios.conformance.documentation import option_descriptions
 from simulator.scenarios.conformance.explanations import explain, explain_stuck
-from simulator.scenarios.conformance.report import CheckResult, Finding, counted, failure, warning
+from simulator.scenarios.conformance.report import CheckResult, Finding, failure, warning
 from simulator.scenarios.conformance.source_rules import STRATEGY_ADVICE, impure_code
 from simulator.scenarios.conformance.sources import Source
 from simulator.scenarios.conformance.watchdog import Stuck, Watchdog
+from simulator.scenarios.mistake import counted
 
 MAX_PARAMS = 16
 SERVERS, CLIENTS, PICKS = 6, 20, 60

@@ -12,6 +12,7 @@ from simulator.runs import Mistake
 from simulator.runs.management.commands.simulate import document_in
 from simulator.runs.management.options import add_systems, use_systems
 from simulator.runs.management.scenario_files import check_name
+from simulator.scenarios.mistake import counted
 
 if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
     from simulator.scenarios.document import ScenarioDocument
@@ -72,7 +73,10 @@ class Command(BaseCommand):
         self.stdout.write(self._output(found, document, json))
 
     def _output(self, found: dict, document: "ScenarioDocument", as_json: bool) -> str:
-        return _json(found) if as_json else "\n".join(_lines(found, document))
+        return _json(found) if as_json else "\n".join(_lines(found, document, self._stops_at_first()))
+
+    def _stops_at_first(self) -> bool:
+        return False
 
     def _shrink(self, document: "ScenarioDocument", tally: dict) -> dict | None:
         from simulator.scenarios.hunts.minimization import shrink
@@ -87,7 +91,7 @@ class Command(BaseCommand):
             tally = hunting.merged(tally, hunting.search(document, seeds[start:start + CHUNK], model=model))
             if sys.stderr.isatty() and time.monotonic() - told > 1:
                 told = time.monotonic()
-                self.stderr.write(f"{tally['done']:,} of {len(seeds):,} seeds, {_counted(tally['violations'], 'violation')}", ending="\r")
+                self.stderr.write(f"{tally['done']:,} of {len(seeds):,} seeds, {counted(tally['violations'], 'violation')}", ending="\r")
         return tally
 
 
@@ -95,17 +99,14 @@ def _json(found: dict) -> str:
     return json.dumps(found, indent=1, ensure_ascii=False, allow_nan=False)
 
 
-def _counted(count: int, noun: str) -> str:
-    return f"{count:,} {noun}{'' if count == 1 else 's'}"
-
-
-def _lines(found: dict, document: "ScenarioDocument"):
+def _lines(found: dict, document: "ScenarioDocument", stop_at_first: bool = False):
     """What was found, for a person."""
     from simulator.runs.told import told
     from simulator.scenarios.hunts.unchecked import unchecked_reason, unchecked_seeds
+    from simulator.scenarios.hunts.verdict import schedule_advice
 
     low, high = found["interval"]
-    seeds = _counted(found["done"], "seed")
+    seeds = counted(found["done"], "seed")
     yield f"violations: {found['violations']:,} of {seeds} ({found['rate']:.3%}; 95 % CI: {low:.3%} to {high:.3%})"
     if unchecked := unchecked_seeds(found):
         yield f"unchecked: {unchecked:,} of {seeds} ({unchecked_reason(found['model'])})"
@@ -128,7 +129,9 @@ def _lines(found: dict, document: "ScenarioDocument"):
         return
     if told(small["breach"]) != told(worst):
         yield f"violation with only the minimal schedule: {told(small['breach'])} (at {small['breach']['at_ns'] / 1e9:.9f} s)"
-    actions, attempts = _counted(len(small["schedule"]), "action"), _counted(small["tried"], "attempt")
+    actions, attempts = counted(len(small["schedule"]), "action"), counted(small["tried"], "attempt")
+    if advice := schedule_advice(small, "--stop-at-first" if stop_at_first else ""):
+        yield f"{'shrinking incomplete' if small['state'] == 'exhausted' else 'long schedule'}: {advice}"
     yield f"minimal schedule: {len(small['actions'])} of {actions}, after {attempts}"
     for action in small["actions"]:
         params = " ".join(f"{name}={value}" for name, value in action["params"].items())

@@ -15,6 +15,7 @@ from simulator.runs.histories import verdicts
 from simulator.runs.histories.isolation import LEVELS
 from simulator.runs.histories.uploads import Hints, histories, parse_value
 from simulator.runs.histories.files import of_folder, texts
+from simulator.scenarios.mistake import counted
 
 TEXT_BYTES = 1024 * 1024 * 1024
 """Of all histories in one archive."""
@@ -82,7 +83,7 @@ def _lines(answer: dict):
     name = answer["name"] and f"{answer['name']}: "
     transactional = any(row["f"] == "txn" for row in by_id.values())
     clients = len({row["client"] for row in by_id.values()})
-    yield f"{name}{_counted(len(by_id), 'transaction' if transactional else 'operation')} from {_counted(clients, 'client')}"
+    yield f"{name}{counted(len(by_id), 'transaction' if transactional else 'operation')} from {counted(clients, 'client')}"
     if answer["object"] != KINDS[0]:
         yield f"data type: {answer['object']} (override with --object)"
     if answer["guessed"]:
@@ -103,10 +104,6 @@ def _lines(answer: dict):
             count = next((row[kind] for row in answer["verdicts"] if kind in row), len(ids))  # one operation may send several unseen records
             listed = ", ".join(map(str, ids[:10])) + (", ..." if len(ids) > 10 else "")
             yield f"{ANOMALIES[kind]}: {count:,} (see {'operation' if len(ids) == 1 else 'operations'} {listed})"
-
-
-def _counted(count: int, what: str) -> str:
-    return f"{count:,} {what}{'' if count == 1 else 's'}"
 
 
 def _told(row: dict) -> str:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from simulator.runs.kernels import compile_on_demand
 from simulator.runs.management.options import add_systems, use_systems
-from simulator.runs.management.scenario_files import builtin_files
+from simulator.scenarios.files import builtin_files
 from simulator.terminal.arguments import add_inputs, texts, varied
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import EXIT_CODES, INPUT_OPTIONS, TerminalCommand, command_line

@@ -139,9 +139,12 @@ class Command(TerminalCommand, hunt.Command):
         from simulator.terminal.run_report import write_ending
 
         page = Page(self.screen)
-        verdict = write_hunt(page, document, self._seeds, result, bool(self.options.get("stop_at_first")))
+        verdict = write_hunt(page, document, self._seeds, result, self._stops_at_first())
         write_ending(page, verdict, () if checked_nothing(result) else self._next())
         return page.render()
+
+    def _stops_at_first(self) -> bool:
+        return bool(self.options.get("stop_at_first"))
 
     def _next(self) -> Iterator[tuple[str, str]]:
         same = self._same()

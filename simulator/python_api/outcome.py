@@ -1,0 +1,20 @@
+"""The base of the results that can pass or fail a test."""
+
+from abc import ABC, abstractmethod
+
+from simulator.python_api.errors import InvariantViolation
+
+
+class Outcome(ABC):
+    """A result whose `repr` is its full report."""
+
+    @property
+    @abstractmethod
+    def ok(self) -> bool:
+        """Whether it passes."""
+
+    def assert_ok(self) -> None:
+        """Raise InvariantViolation, an AssertionError with the full report, unless `ok`."""
+        __tracebackhide__ = True
+        if not self.ok:
+            raise InvariantViolation(repr(self))
