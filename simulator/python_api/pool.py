@@ -205,22 +205,22 @@ def _start(workers: int) -> "ProcessPoolExecutor":
     from loky.backend import resource_tracker as loky_tracker
 
     from simulator.python_api.notebook_systems import export_systems
-    from simulator.runs.custom_systems import folder
+    from simulator.runs.custom_systems import folder, stalls
 
     for tracker in (resource_tracker, loky_tracker):  # starting one unblocks SIGINT in this thread
         tracker.ensure_running()
     signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])  # workers inherit the mask: Ctrl-C is for the caller to handle
     loaded = folder.current()
-    arguments = (os.getpid(), loaded and loaded.path, loaded and loaded.stamp, export_systems())
+    arguments = (os.getpid(), loaded and loaded.path, loaded and loaded.stamp, export_systems(), stalls.watched())
     return ProcessPoolExecutor(workers, initializer=_prepare_worker, initargs=arguments, env=ONE_THREAD)
 
 
-def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: bytes) -> None:
+def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: bytes, findings: Path | None) -> None:
     """Give a worker the caller's custom systems."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     threading.Thread(target=_exit_with, args=(parent,), daemon=True).start()
     from simulator.python_api.notebook_systems import import_systems
-    from simulator.runs.custom_systems import folder
+    from simulator.runs.custom_systems import folder, stalls
 
     if path is not None:
         folder.refresh(path)
@@ -228,6 +228,7 @@ def _prepare_worker(parent: int, path: Path | None, stamp: str | None, systems: 
         if loaded is None or loaded.stamp != stamp:
             raise RuntimeError(f"{path} has changed since it was loaded")
     import_systems(systems)
+    stalls.watch(findings)
 
 
 def _load(_function: object) -> None:

@@ -63,8 +63,10 @@ class TerminalCommand(BaseCommand):
         try:
             super().run_from_argv(argv)
             sys.stdout.flush()
-        except KeyboardInterrupt:
+        except KeyboardInterrupt as interrupt:
             self.stderr.write("\nInterrupted." if self.stderr.isatty() else "Interrupted.", style_func=str)
+            for note in getattr(interrupt, "__notes__", ()):
+                self.say(note)
             sys.exit(INTERRUPTED)
         except BrokenPipeError:
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes once more when it exits
@@ -74,7 +76,8 @@ class TerminalCommand(BaseCommand):
         """Run the command. On a terminal, an error is shortened and made safe to show."""
         self.options = options | {"no_color": options.get("no_color") or (wants_no_color() and not options.get("force_color"))}
         try:
-            return super().execute(*args, **self.options)
+            with self._watching():
+                return super().execute(*args, **self.options)
         except CommandError as error:
             error.args = (_with_fix(str(error)),)
             screen = Screen.of(self.stderr)
@@ -109,6 +112,14 @@ class TerminalCommand(BaseCommand):
                 flag = "--set" if name == "pairs" else f"--{name.replace('_', '-')}"
                 words += [f"{flag}={value}"] if str(value).startswith("-") and value != "-" else [flag, str(value)]
         return words
+
+    def _watching(self) -> AbstractContextManager[None]:
+        """A block in which a stall in custom code is reported. It takes over a signal, so not inside another program."""
+        if not (self.options.get("systems") and self._called_from_command_line):
+            return nullcontext()
+        from simulator.runs.custom_systems.stalls import watching
+
+        return watching()
 
     def _shortened(self, message: str) -> str:
         found = _ALL_KEYS.match(message)
