@@ -41,6 +41,8 @@ def execute(argv: list[str]) -> None:
         os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # as in distviz/celery.py; NumPy also loads faster
         os.environ.setdefault("PYDANTIC_DISABLE_PLUGINS", "__all__")  # looking for them reads the metadata of every package
         _tune_garbage_collection()
+        if argv[1] == "simulate" and _simulated_directly(argv[2:]):
+            return
         if module := _module_of(argv[1]):
             _run_standalone(module, argv)
             return
@@ -67,6 +69,18 @@ def _needs_settings(words: list[str]) -> bool:
 
 def _settings_are_loaded() -> bool:
     return "django.conf" in sys.modules and sys.modules["django.conf"].settings.configured
+
+
+def _simulated_directly(words: list[str]) -> bool:
+    from simulator.terminal.direct_simulate import simulate
+
+    try:
+        with quiet_interrupt():
+            return simulate(words)
+    except Exception:  # runs are deterministic, so the management command gets the same error, and reports it
+        return False
+    finally:
+        gc.freeze()  # the interpreter then exits without collecting every module
 
 
 def _module_of(command: str) -> ModuleType | None:

@@ -71,6 +71,7 @@ def test_a_protocol_loads_only_its_system(script, key, system, tmp_path):
     assert f"digest: {digests.frozen()['digests'][key]['1']}" in output
     assert systems_in(modules) == {system} and not (tmp_path / "var").exists()
     assert not modules & {*SERVER_ONLY, "numpy", "numba", "rich", "simulator.importers"}
+    assert "django" not in modules or script == "manage.py"
 
 
 def test_a_custom_protocol_loads_no_built_in_system(tmp_path):

@@ -1,30 +1,22 @@
 """What the terminal's commands share: screens, the progress bar, Ctrl-C, error messages and the commands that they suggest."""
 
-import os
 import re
-import shlex
-import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from contextlib import AbstractContextManager, nullcontext
-from pathlib import Path
 from typing import NoReturn
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser, DjangoHelpFormatter
 
 from simulator.scenarios.spelling import did_you_mean
+from simulator.terminal.process import command_line, flags, quiet_exit
 from simulator.terminal.progress import Progress
 from simulator.terminal.screen import Screen, wants_no_color
 
-INTERRUPTED = 130
-BROKEN_PIPE = 141
 EXIT_CODES = """exit codes:
   0    finished, whatever the result
   1    invalid input, or an error
   2    invalid command line
   130  interrupted"""
-INPUT_OPTIONS = ("recording", "mapping", "today", "workers", "today_strategy", "proxy_config", "upstream", "preset", "pairs", "servers",
-                 "objective")
-"""The options that build a scenario, by the names of `simulation_inputs.Options`."""
 _ALL_KEYS = re.compile(r"(?P<sentence>(?P<name>.*) is neither a file nor the key of a built-in scenario\.) The keys are: (?P<keys>.*)\.")
 _INVALID_CHOICE = re.compile(r"invalid choice: '?(?P<name>.*?)'? \(choose from (?P<choices>.*)\)")
 _UNKNOWN_FLAG = re.compile(r"unrecognized arguments: .*?(?P<name>--[\w-]+)")
@@ -60,17 +52,8 @@ class TerminalCommand(BaseCommand):
 
     def run_from_argv(self, argv: list[str]) -> None:
         """End without a traceback on Ctrl-C, and when the reader of a pipe has gone."""
-        try:
+        with quiet_exit():
             super().run_from_argv(argv)
-            sys.stdout.flush()
-        except KeyboardInterrupt as interrupt:
-            self.stderr.write("\nInterrupted." if self.stderr.isatty() else "Interrupted.", style_func=str)
-            for note in getattr(interrupt, "__notes__", ()):
-                self.say(note)
-            sys.exit(INTERRUPTED)
-        except BrokenPipeError:
-            os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # Python flushes once more when it exits
-            sys.exit(BROKEN_PIPE)
 
     def execute(self, *args: object, **options: object) -> object:
         """Run the command. On a terminal, an error is shortened and made safe to show."""
@@ -105,13 +88,7 @@ class TerminalCommand(BaseCommand):
 
     def flags(self, *names: str) -> list[str]:
         """The words that repeat those of the options `names` that were given."""
-        words: list[str] = []
-        for name in names:
-            given = self.options.get(name)
-            for value in given if isinstance(given, list | tuple) else [] if given in (None, "") else [given]:
-                flag = "--set" if name == "pairs" else f"--{name.replace('_', '-')}"
-                words += [f"{flag}={value}"] if str(value).startswith("-") and value != "-" else [flag, str(value)]
-        return words
+        return flags(self.options, *names)
 
     def _watching(self) -> AbstractContextManager[None]:
         """A block in which a stall in custom code is reported. It takes over a signal, so not inside another program."""
@@ -139,13 +116,3 @@ def _with_fix(message: str) -> str:
     if " is neither built in nor loaded: " in message and "--systems" not in message:
         return f"{message} If it is a custom system, load its folder with --systems DIR."
     return message.replace("for example with warm_up_s=", "for example with --set warm_up_s=")
-
-
-def command_line(words: Iterable[str]) -> str:
-    """A command to type, which starts the way that this one was started."""
-    script = Path(sys.argv[0])
-    if script.name not in ("manage.py", "__main__.py") or (script.name == "__main__.py" and script.parent.name != "distviz"):
-        return shlex.join(["distviz", *words])
-    python = Path(sys.executable)
-    shown = python.relative_to(Path.cwd()) if python.parent.is_relative_to(Path.cwd()) and python.parent != Path.cwd() else python
-    return shlex.join([str(shown), *([sys.argv[0]] if script.name == "manage.py" else ["-m", "distviz"]), *words])

@@ -5,8 +5,8 @@ from collections.abc import Iterator, Sequence
 from simulator.scenarios.conformance import Finding, Report
 from simulator.scenarios.conformance.report import Status, verdict_of
 from simulator.scenarios.mistake import counted
-from simulator.terminal.command import command_line
 from simulator.terminal.page import Page, Styled, Tone
+from simulator.terminal.process import command_line
 from simulator.terminal.screen import Screen
 
 TONES: dict[Status, Tone] = {"passed": Tone.GOOD, "warning": Tone.WARNING, "failed": Tone.BAD, "skipped": Tone.NOTE}

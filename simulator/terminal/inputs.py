@@ -6,7 +6,7 @@ from dataclasses import replace
 from simulator.python_api.scenarios import Scenario
 from simulator.runs.management.simulation_inputs import Options, combined, read_inputs
 from simulator.scenarios.document import ScenarioDocument
-from simulator.terminal.command import INPUT_OPTIONS
+from simulator.terminal.process import INPUT_OPTIONS
 
 
 def read_scenario(name: str | None, options: Mapping[str, object]) -> tuple[Scenario, ScenarioDocument]:

@@ -4,11 +4,12 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Protocol, TextIO, cast
-
-from django.core.management.base import OutputWrapper
+from typing import TYPE_CHECKING, Protocol, TextIO, cast
 
 from simulator.terminal.screen import Screen, is_dumb
+
+if TYPE_CHECKING:
+    from django.core.management.base import OutputWrapper
 
 DELAY_S = 0.7
 REDRAW_S = 0.1
@@ -24,7 +25,7 @@ class Update(Protocol):
 class Progress:
     """A context manager. A thread draws the bar, so that it also moves while a step reports nothing."""
 
-    def __init__(self, stream: OutputWrapper, no_color: bool = False) -> None:
+    def __init__(self, stream: "OutputWrapper | TextIO", no_color: bool = False) -> None:
         self._stream, self._screen = stream, Screen.of(stream, no_color)
         self._step = ("Loading", "")
         self._count: tuple[int, int | None] = (0, None)
@@ -74,7 +75,8 @@ class Progress:
         from rich import progress
         from rich.console import Console
 
-        console = Console(file=cast(TextIO, _Raw(self._stream)), force_terminal=True, force_jupyter=False, force_interactive=True,
+        file = cast(TextIO, _Raw(self._stream) if hasattr(self._stream, "style_func") else self._stream)
+        console = Console(file=file, force_terminal=True, force_jupyter=False, force_interactive=True,
                           color_system="standard" if self._screen.styled else None, markup=False, highlight=False)
         columns = (progress.TextColumn("  {task.description}"), progress.BarColumn(complete_style="cyan", pulse_style="cyan"),
                    progress.TextColumn("{task.fields[count]}"), progress.TextColumn("{task.fields[time]}", style="dim"))
@@ -95,7 +97,7 @@ class Progress:
 class _Raw:
     """A command's stream without the line ending and the colour that Django adds to each write."""
 
-    def __init__(self, stream: OutputWrapper) -> None:
+    def __init__(self, stream: "OutputWrapper") -> None:
         self._stream, self.flush, self.encoding = stream, stream.flush, getattr(stream, "encoding", None)
 
     def write(self, text: str) -> None:

@@ -3,8 +3,7 @@
 import os
 import shutil
 from dataclasses import dataclass
-
-from django.core.management.base import OutputWrapper
+from typing import TextIO
 
 UNLIMITED = 1_000_000
 _LEAST_WIDTH = 40
@@ -22,7 +21,7 @@ class Screen:
     encoding: str = "utf-8"
 
     @classmethod
-    def of(cls, stream: OutputWrapper, no_color: bool = False) -> "Screen":
+    def of(cls, stream: TextIO, no_color: bool = False) -> "Screen":
         """The screen behind a command's standard output or standard error."""
         encoding = getattr(stream, "encoding", None) or "utf-8"
         if not stream.isatty():

@@ -18,9 +18,19 @@ pytestmark = pytest.mark.proof
 
 def test_a_pipe_needs_no_rich_and_list_needs_no_system():
     piped = run("simulate", "paxos-duel", python=["-X", "importtime"])
-    assert piped.out.startswith("metrics.") and " simulator.terminal.command\n" in piped.err and " rich" not in piped.err
+    assert piped.out.startswith("metrics.") and " simulator.terminal.screen\n" in piped.err and " rich" not in piped.err
     listed = run("list", python=["-X", "importtime"])
     assert "paxos-duel" in listed.out and not re.search(r" (numpy|pydantic|simulator\.systems\.\w+)\n", listed.err)
+
+
+@pytest.mark.parametrize(("words", "terminal"), [
+    (["--seed", "3", "paxos-duel", "--set", "faulty=accepts_below_promise", "--set=duration_s=2"], True),
+    (["simulator/scenarios/builtin/paxos/paxos-bug.json"], False), (["paxos", "--json"], False)], ids=["terminal", "file", "json"])
+def test_simulate_without_django_prints_what_the_management_command_prints(words, terminal):
+    direct = run("simulate", *words, terminal=terminal, python=["-X", "importtime"])
+    managed = run("simulate", *words, "--verbosity", "1", terminal=terminal)
+    assert " simulator.scenarios.play\n" in direct.out + direct.err and " django\n" not in direct.out + direct.err
+    assert (direct.code, re.sub(r"import time:.*\n", "", direct.out)) == (0, managed.out)
 
 
 def test_an_unknown_key_gets_a_suggestion_and_only_a_pipe_gets_all_keys():

@@ -8,9 +8,8 @@ from importlib import import_module
 from pathlib import Path
 from pkgutil import iter_modules
 
-from django.core.management.base import CommandError
-
 from simulator.parts.plugins import SYSTEMS, plugins
+from simulator.runs.management.errors import command_error
 from simulator.scenarios.files import builtin_files
 
 
@@ -33,7 +32,7 @@ def check_name(name: str, own_keys: Iterable[str] = ()) -> None:
         keys += [key for key in systems if key not in keys]
         similar = get_close_matches(name, keys)
         hint = f"\nDid you mean {' or '.join(similar)}?" if similar else ""
-        raise CommandError(f"{name} is neither a file nor the key of a built-in scenario. The keys are: {', '.join(keys)}.{hint}")
+        raise command_error(f"{name} is neither a file nor the key of a built-in scenario. The keys are: {', '.join(keys)}.{hint}")
 
 
 def document_in(name: str) -> dict[str, object]:
@@ -59,4 +58,4 @@ def document_in(name: str) -> dict[str, object]:
     try:
         return check_document(json.loads(text))  # with recordings it is larger than a Scenario may be
     except (json.JSONDecodeError, UnicodeDecodeError) as trouble:
-        raise CommandError(f"{name} is not valid JSON: {trouble}.") from None
+        raise command_error(f"{name} is not valid JSON: {trouble}.") from None

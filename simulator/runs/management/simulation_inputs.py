@@ -10,9 +10,8 @@ from io import BytesIO
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from django.core.management.base import CommandError
-
 from simulator.engine.action import Action
+from simulator.runs.management.errors import command_error
 from simulator.runs.management.scenario_files import document_in
 from simulator.runs.management.wrong_files import explain_failure, reject_other_kind
 from simulator.runs.overrides import overridden
@@ -91,7 +90,7 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | None, 
         replayed = [recordings[key] for key in document.recordings() if key in recordings] if document else []
         document = parse(dict(apply(setup, document.document() if document else None, next(iter(replayed), None))))
     if document is None:
-        raise CommandError("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
+        raise command_error("Specify a scenario, a log with --recording, or a proxy's configuration with --proxy-config.")
     before = base or Inputs(document)
     log, setup = log or before.log, setup or before.setup
     counted = {found[1] for pair in options.pairs if (found := re.match(r"(?:config\.)?servers\.([0-9]+)\.count=", pair))}
@@ -117,7 +116,7 @@ def inputs_of(exported: dict[str, object]) -> Inputs:
     assert isinstance(scenario, dict)
     document = parse(scenario)
     if not isinstance(seed, int | None):
-        raise CommandError("seed must be an integer.")
+        raise command_error("seed must be an integer.")
     return Inputs(document, recordings_in(exported), checked_journal(document, journal if isinstance(journal, list) else []), seed)
 
 
@@ -133,13 +132,13 @@ def _overridden(document: ScenarioDocument, options: Options) -> ScenarioDocumen
 
 def _check(options: Options) -> None:
     if options.upstream is not None and not options.proxy_config:
-        raise CommandError("--upstream chooses among the upstreams of a configuration. Add --proxy-config FILE.")
+        raise command_error("--upstream chooses among the upstreams of a configuration. Add --proxy-config FILE.")
     for flag, value in (("--workers", options.workers), ("--today-strategy", options.today_strategy)):
         if value is not None and not options.recording:
-            raise CommandError(f"{flag} describes the setup that wrote a log, so it needs --recording LOG. To change the scenario, use "
-                               "--set, such as --set servers.0.slots=4 or --set strategy.name=least_connections.")
+            raise command_error(f"{flag} describes the setup that wrote a log, so it needs --recording LOG. To change the scenario, use "
+                                "--set, such as --set servers.0.slots=4 or --set strategy.name=least_connections.")
     if options.scenario == options.proxy_config == "-":
-        raise CommandError("Only one of SCENARIO and --proxy-config can be read from standard input.")
+        raise command_error("Only one of SCENARIO and --proxy-config can be read from standard input.")
 
 
 def read_proxy_setup(name: str, upstream: str | None) -> proxies.ProxySetup:
@@ -187,7 +186,7 @@ def _replaying(document: ScenarioDocument, key: str) -> ScenarioDocument:
 def _with_preset(document: ScenarioDocument, key: str) -> ScenarioDocument:
     presets = {preset.key: preset for preset in document.facts.presets if not preset.option}
     if not presets:
-        raise CommandError(f"--preset applies to load balancer scenarios, and this one is of the system {document.system}.")
+        raise command_error(f"--preset applies to load balancer scenarios, and this one is of the system {document.system}.")
     if key.lower() not in presets:
-        raise CommandError(f"There is no preset {key}. The presets are: {', '.join(presets)}. {did_you_mean(key, presets)}".rstrip())
+        raise command_error(f"There is no preset {key}. The presets are: {', '.join(presets)}. {did_you_mean(key, presets)}".rstrip())
     return with_config(document, presets[key.lower()].config)

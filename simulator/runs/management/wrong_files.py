@@ -5,9 +5,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from django.core.management.base import CommandError
-
 from simulator.runs import Mistake
+from simulator.runs.management.errors import command_error
 
 _ARCHITECTURES = ("traces", "compose", "kubernetes")
 NOUNS = {"log": "a request log", "proxy": "a proxy configuration", "scenario": "a scenario", "traces": "a trace export",
@@ -22,8 +21,8 @@ _HEAD_BYTES = 4096
 def reject_other_kind(name: str, expected: str) -> None:
     """Raise CommandError if the file is recognisably of another kind than `expected`: "log", "proxy", "scenario" or "architecture"."""
     if expected == "log" and Path(name).is_dir():
-        raise CommandError(f"{name} is a folder, not a request log. If it holds traces, a Compose file or Kubernetes manifests, turn it "
-                           f"into a scenario with: distviz import {shlex.quote(name)} -o scenario.json")
+        raise command_error(f"{name} is a folder, not a request log. If it holds traces, a Compose file or Kubernetes manifests, turn it "
+                            f"into a scenario with: distviz import {shlex.quote(name)} -o scenario.json")
     _reject(name, _kind(Path(name)), expected)
 
 
@@ -41,7 +40,7 @@ def explain_failure(name: str, expected: str) -> Iterator[None]:
 
 def _reject(name: str, kind: str | None, expected: str) -> None:
     if kind and kind != expected and not (expected == "architecture" and kind in _ARCHITECTURES):
-        raise CommandError(f"{name} looks like {NOUNS[kind]}, not {NOUNS[expected]}. {_RIGHT_WAY[kind].format(name=shlex.quote(name))}")
+        raise command_error(f"{name} looks like {NOUNS[kind]}, not {NOUNS[expected]}. {_RIGHT_WAY[kind].format(name=shlex.quote(name))}")
 
 
 def _kind(path: Path) -> str | None:

@@ -1,14 +1,14 @@
 """Simulates a Scenario here and now, without any service, database or network."""
 
-import json
-from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from django.core.management.base import BaseCommand, CommandError
 
 from simulator.runs import Mistake
+from simulator.runs.management import simulation_text
 from simulator.runs.management.options import add_systems, use_systems
 from simulator.runs.management.scenario_files import check_name, document_in  # noqa: F401  a released name
+from simulator.runs.management.simulation_text import VERDICTS  # noqa: F401  a released name
 from simulator.scenarios.slo_text import EXAMPLE
 
 if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help and a mistyped key do not wait for it
@@ -16,9 +16,6 @@ if TYPE_CHECKING:  # what loads the systems is imported where it is used: --help
     from simulator.importers.logs import Recording
     from simulator.runs.management.simulation_advice import Advice
     from simulator.runs.management.simulation_inputs import Inputs
-
-VERDICTS = ("stability", "service", "objective", "failures", "bottleneck_sentence", "unused_link", "guess_note")
-"""What the judges say of a load comes first, a sentence each."""
 
 ANSWERS = {
     "upstream": "Add --upstream NAME.",
@@ -100,7 +97,7 @@ class Command(BaseCommand):
         summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
         advice = advice_for(inputs)
         if as_json:
-            return _json(summary | advice.document(always_warnings=bool(inputs.log or inputs.setup)))
+            return simulation_text.as_json(inputs, summary, advice)
         return self._text(inputs, summary, advice)
 
     def _simulate(self, inputs: "Inputs") -> dict:
@@ -109,8 +106,7 @@ class Command(BaseCommand):
         return play.simulate(inputs.document, inputs.seed, inputs.journal, inputs.recordings)
 
     def _text(self, inputs: "Inputs", summary: dict, advice: "Advice") -> str:
-        lines = [*_verdicts(summary), *advice.beside_verdicts(), *_classes(summary), *_found(summary), *_lines(summary)]
-        return "\n\n".join(["\n".join(lines), *advice.sections])
+        return simulation_text.as_lines(summary, advice)
 
 
 def read_as(read: "Recording", document: "ScenarioDocument") -> dict:
@@ -120,43 +116,3 @@ def read_as(read: "Recording", document: "ScenarioDocument") -> dict:
     reading, service = logs.provenance(read), document.config.get("service", {})
     drawn = service.get("law") != "recorded" and service.get("mean_ms")
     return reading | ({"mean_demand_s": drawn / 1000} if drawn else {})
-
-
-def _json(summary: dict) -> str:
-    return json.dumps(summary, indent=1, ensure_ascii=False, allow_nan=False)
-
-
-def _verdicts(summary: dict) -> Iterator[str]:
-    for name in VERDICTS:
-        found = summary.get(name)
-        if found and f"{name}_template" in summary or isinstance(found, dict):
-            yield f"{name}: {found['sentence'] if isinstance(found, dict) else found}"
-
-
-def _classes(summary: dict) -> Iterator[str]:
-    """How the requests of each class fared, a line each."""
-    for one in summary.get("classes", ()):
-        latency = ", ".join(f"{name} {value:.4g} ms" for name, value in one["latency_ms"].items() if name in ("mean", "p50", "p99") and value is not None)
-        yield f"classes.{one['name']}: {one['sent']} sent, {one['failed']} failed{latency and f', {latency}'}"
-
-
-def _found(summary: dict) -> Iterator[str]:
-    """The promises that were broken, and what the system itself measures, a line each."""
-    for breach in summary.get("breaches") or ():
-        yield f"breaches.{breach['property']}: after {breach['at_ns'] / 1e9:.6g} s"
-    for one in summary.get("metrics") or ():
-        value = one["value"]
-        yield f"metrics.{one['key']}: {value:.6g}" if isinstance(value, float) else f"metrics.{one['key']}: {value}"
-
-
-def _lines(value, path: str = ""):
-    """The single figures of a summary, a line each; tables are left to --json, and of the verdicts all but the sentence."""
-    if isinstance(value, dict):
-        judged = {name for name in VERDICTS if f"{name}_template" in value or name == "objective" and not path}
-        judged |= {f"{name}_{rest}" for name in judged for rest in ("template", "values")}
-        for name, inner in value.items():
-            if name in judged:
-                continue
-            yield from _lines(inner, f"{path}.{name}" if path else name)
-    elif not isinstance(value, list):
-        yield f"{path}: {value:.6g}" if isinstance(value, float) else f"{path}: {value}"

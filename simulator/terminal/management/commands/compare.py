@@ -11,8 +11,9 @@ from simulator.runs.management.options import add_systems, use_systems
 from simulator.scenarios.files import builtin_files
 from simulator.terminal.arguments import add_inputs, texts, varied
 from simulator.terminal.browser import add_open, show
-from simulator.terminal.command import EXIT_CODES, INPUT_OPTIONS, TerminalCommand, command_line
+from simulator.terminal.command import EXIT_CODES, TerminalCommand
 from simulator.terminal.errors import reported_errors
+from simulator.terminal.process import INPUT_OPTIONS, command_line
 
 if TYPE_CHECKING:
     from simulator.python_api.comparisons import Comparison

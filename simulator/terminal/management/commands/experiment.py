@@ -13,8 +13,9 @@ from simulator.runs.kernels import compile_on_demand
 from simulator.runs.management.options import add_systems, use_systems
 from simulator.terminal.arguments import add_inputs, add_output, add_workers, output_path, texts, value_of, varied, workers
 from simulator.terminal.browser import add_open, show
-from simulator.terminal.command import EXIT_CODES, INPUT_OPTIONS, TerminalCommand, command_line
+from simulator.terminal.command import EXIT_CODES, TerminalCommand
 from simulator.terminal.errors import reported_errors, with_flag
+from simulator.terminal.process import INPUT_OPTIONS, command_line
 
 if TYPE_CHECKING:
     from simulator.python_api.errors import DistvizError

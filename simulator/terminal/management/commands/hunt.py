@@ -13,9 +13,10 @@ from simulator.runs.kernels import compile_at_once
 from simulator.runs.management.commands import hunt
 from simulator.terminal.arguments import add_output, add_workers, output_path, workers
 from simulator.terminal.browser import add_open, show
-from simulator.terminal.command import TerminalCommand, command_line
+from simulator.terminal.command import TerminalCommand
 from simulator.terminal.errors import with_flag
 from simulator.terminal.fields import Fields
+from simulator.terminal.process import command_line
 
 if TYPE_CHECKING:
     from simulator.python_api.pool import Pool

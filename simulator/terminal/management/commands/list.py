@@ -12,8 +12,9 @@ from simulator.runs import Mistake
 from simulator.runs.management.options import add_systems, use_systems
 from simulator.scenarios.spelling import did_you_mean
 from simulator.terminal.arguments import texts
-from simulator.terminal.command import TerminalCommand, command_line
+from simulator.terminal.command import TerminalCommand
 from simulator.terminal.fields import Fields
+from simulator.terminal.process import command_line
 
 KINDS = ("scenarios", "systems", "strategies", "bugs", "invariants", "options")
 SINGULARS = dict(zip(("scenario", "system", "strategy", "bug", "invariant", "option"), KINDS, strict=True))

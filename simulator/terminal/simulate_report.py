@@ -1,0 +1,57 @@
+"""The run of `simulate` with its progress bar, and its report for terminals. Does not import Django."""
+
+from collections.abc import Iterator, Mapping
+from typing import TYPE_CHECKING
+
+from simulator.runs.management.simulation_text import Summary
+from simulator.terminal.process import INPUT_OPTIONS, command_line, flags
+from simulator.terminal.progress import Progress
+from simulator.terminal.screen import Screen
+
+if TYPE_CHECKING:
+    from simulator.engine.action import Action
+    from simulator.runs.management.simulation_advice import Advice
+    from simulator.runs.management.simulation_inputs import Inputs
+
+Refused = list[tuple["Action", str]]
+"""The actions that were not performed, each with the reason."""
+
+
+def run(inputs: "Inputs", progress: Progress) -> tuple[Summary, Refused]:
+    """Run the scenario to its end."""
+    from simulator.scenarios import play
+
+    playing = play.prepare(inputs.document, inputs.seed, inputs.journal, inputs.recordings)
+    update = progress.step("Simulating")
+    summary = play.finish(playing, (lambda: update(playing.now_ns, playing.plan.duration_ns)) if update else None)
+    progress.step("Computing intervals")
+    return summary, playing.skipped
+
+
+def report(screen: Screen, options: Mapping[str, object], inputs: "Inputs", summary: Summary, advice: "Advice", refused: Refused) -> str:
+    """The verdict, the tables, and the commands to try next. `options` is the command line."""
+    from simulator.terminal.fields import Fields
+    from simulator.terminal.page import Page
+    from simulator.terminal.run_report import write_ending, write_run
+
+    page, seed = Page(screen), inputs.document.seed if inputs.seed is None else inputs.seed
+    notes = Fields(vars(advice) | {"overridden": inputs.overridden})
+    verdict = write_run(page, inputs.document, seed, Fields(summary), notes, refused)
+    write_ending(page, verdict, _next(options, inputs, bool(summary.get("breaches"))))
+    return page.render()
+
+
+def _next(options: Mapping[str, object], inputs: "Inputs", violated: bool) -> Iterator[tuple[str, str]]:
+    scenario, facts = [str(options["scenario"])] * bool(options["scenario"]), inputs.document.facts
+    same = [*scenario, *flags(options, *INPUT_OPTIONS, "seed", "systems")]
+    if not options.get("open"):
+        purpose = "See the violation and its causes in the browser:" if violated else "Play this run in the browser:"
+        yield purpose, command_line(["simulate", *same, "--open"])
+    if inputs.log or inputs.setup or inputs.journal or not scenario:
+        return
+    if facts.kernel == "actors" and not facts.compiled and any(check.always for check in facts.properties):
+        hunt = ["hunt", *scenario, *flags(options, "pairs", "systems")]
+        yield "Search many seeds under random faults, and shrink a failing one:", command_line(hunt)
+    elif inputs.document.compare or (inputs.overridden and facts.kernel == "traffic"):
+        strategies = [] if inputs.document.compare else ["round_robin", "least_connections"]
+        yield "Compare alternatives on the same traffic:", command_line(["compare", *scenario, *strategies, *same[1:]])
