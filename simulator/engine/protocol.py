@@ -8,6 +8,7 @@ from simulator.engine.checked_declarations import check_messages, check_unchecke
 from simulator.engine.cluster import Cluster
 from simulator.engine.failure import located
 from simulator.engine.fast_json import fast_lines
+from simulator.engine.garbage import break_cycles
 from simulator.engine.guided_nemesis import nemesis_for
 from simulator.engine.recording import Recording
 from simulator.engine import script_systems, span
@@ -182,3 +183,8 @@ class Protocol:
         """The run's numbers so far, as JSON."""
         self.cluster.settle()
         return summary(self)
+
+    def close(self) -> None:
+        """See Playing.close. A custom system is left whole: its code may have kept the cluster or a node."""
+        if not self.facts.check_nodes:
+            break_cycles(self.cluster, self.nemesis, self.cluster.telling)

@@ -203,6 +203,7 @@ def simulate(scenario: Source, options: Options | None = None, *, seed: int | No
     with user_errors(), compile_on_demand():
         playing = _prepare(loaded)
         summary = play.finish(playing, progress and (lambda: progress(playing.now_ns, loaded.document.duration_ns)))
+        playing.close()
         summary |= {"recording": read_as(inputs.log, inputs.document)} if inputs.log else {}
         advice = advice_for(inputs)
     skipped = [f"The action {action.kind} at {display.seconds(action.at_ns)} was skipped: {reason}" for action, reason in playing.skipped]

@@ -1,11 +1,11 @@
 """Plays a Scenario: the same Scenario, seed and journal give the same Trace, byte for byte."""
 
-import gc
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from simulator.engine import ENGINE_VERSION, standstill
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.chronicle import Chronicle
+from simulator.engine.garbage import GARBAGE_AFTER as GARBAGE_AFTER, rare_collections
 from simulator.engine.rows import FATES, IN_FLIGHT, OUTSIDE, WAITING
 from simulator.engine.simulation import Measuring, Plan, Segment, Simulation, plan, record
 from simulator.engine.words import N_
@@ -14,9 +14,6 @@ from simulator.scenarios.document import FORMAT, MAX_SEED, ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
 from simulator.scenarios.replayed import replayed
 from simulator.scenarios.size import check_size
-
-GARBAGE_AFTER = 50_000
-"""New objects after which `simulate` looks for garbage."""
 
 
 class Playing:
@@ -174,6 +171,12 @@ class Playing:
         return self._simulation.summary() | {
             "events": self.events, "engine_version": ENGINE_VERSION, "digest": self.digest()}
 
+    def close(self) -> None:
+        """Free the run's memory now instead of leaving it to the cycle collector. Nothing can be asked afterwards."""
+        if hasattr(self._simulation, "close"):
+            self._simulation.close()
+        del self._simulation
+
     def count(self) -> None:
         """One more of the Actions has been done."""
         self._done += 1
@@ -229,19 +232,16 @@ def prepare(document: ScenarioDocument, seed: int | None = None, journal: Iterab
 def simulate(document: ScenarioDocument, seed: int | None = None, journal: Iterable[Action] = (),
              inputs: Mapping | None = None) -> dict:
     """Run `document` to its end and return its summary, which holds the digest. Needs no service."""
-    return finish(prepare(document, seed, journal, inputs))
+    with rare_collections():
+        return finish(prepare(document, seed, journal, inputs))
 
 
 def finish(playing: Playing, lived: Callable[[], None] | None = None) -> dict:
     """Run `playing` to its end and return its summary. lived() is called after each sample."""
-    often = gc.get_threshold()
-    gc.set_threshold(GARBAGE_AFTER, *often[1:])  # a run makes next to no garbage that needs a search
-    try:
+    with rare_collections():
         for _segment in playing.segments(first=playing.plan.count, lived=lived):
             pass
         return playing.summary()
-    finally:
-        gc.set_threshold(*often)
 
 
 def act(document: ScenarioDocument, raw: dict, journal: Iterable[Action] = (), field: str = "action") -> Action:

@@ -24,6 +24,7 @@ def record(document: ScenarioDocument, seed: int, beat: Callable[[], None] = lam
     for _segment in run.segments(first=len(run.plan.windows()), lived=beat):
         pass
     summary = run.summary()
+    run.close()
     reported = {metric["key"]: metric for metric in summary["metrics"]}
     better = {measure.at: measure.better for measure in document.facts.measures}
     return {

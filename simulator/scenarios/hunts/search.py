@@ -59,6 +59,7 @@ def search(document: ScenarioDocument, seeds: Iterable[int], beat: Callable[[], 
                 sentence = N_("Seed {seed} needs more than {most:,} events: reduce duration_s.")
                 raise Mistake("duration_s", Phrase(sentence, seed=seed, most=round(events_at_most)), status=413)
             tally = merged(tally, _checked_tally(document, seed, playing, model))
+            playing.close()
         except Exception as error:
             note_seed(error, seed)
             raise
