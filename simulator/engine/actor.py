@@ -20,7 +20,10 @@ from types import GenericAlias
 from simulator.engine import chance
 from simulator.engine.clock import MAX_NS
 from simulator.engine.rows import CANCELLED, FATE, IN_FLIGHT, SIZE, TIMER, pack, pack_with_tail
-from simulator.engine.timers import Timer, arm, clock_of, new_tuple, timer_kind
+from simulator.engine.timers import Timer, arm, clock_of, timer_kind
+
+_allocate = object.__new__
+"""Nearly every message sets a timer, and calling its __init__ would take twice as long as assigning its fields."""
 
 
 class Crashed(Exception):
@@ -90,11 +93,13 @@ class Node:
         """Have on_<name>_timeout called after `after_ns` of this node's own clock. A timer of the same name and `about` is replaced."""
         cluster, timers, key = self.cluster, self.timers, (name, about)
         now_ns = cluster.now_ns
-        if key in timers:
-            event = timers.pop(key).event
-            cluster.rows[(event - cluster.base) * SIZE + FATE] = CANCELLED
+        timer = timers.pop(key, None)
+        if timer is None:
+            timer = _allocate(Timer)
+        else:
+            cluster.rows[(timer.event - cluster.base) * SIZE + FATE] = CANCELLED
             if cluster.ends is not None:
-                cluster.ends[event] = now_ns
+                cluster.ends[timer.event] = now_ns
         if self.drift_ppm or type(after_ns) is not int or not 0 <= after_ns <= MAX_NS:
             arm(self, key, clock_of(self) + after_ns)
             return
@@ -108,7 +113,8 @@ class Node:
         cluster.others += 1
         cluster.rows += pack(now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER)
         cluster.bodies.append(about)
-        timers[key] = new_tuple(Timer, (at_ns + self.skew_ns, event))
+        timers[key] = timer
+        timer.due_ns, timer.event = at_ns + self.skew_ns, event
         heappush(cluster.heap, (at_ns, event, self, key, handler))
 
     def cancel_timer(self, name: str, about=None) -> None:

@@ -277,7 +277,10 @@ class Cluster(Ledger):
         """One more message on its way, or lost on it; its number."""
         kind, now_ns = type(m), self.now_ns
         tail, handler = link.ways[kind] if kind in link.ways else link.way(kind)
-        arrives = link.arrival_ns(now_ns, kind, m)
+        if link.special:
+            arrives = link.arrival_ns(now_ns, kind, m)
+        else:
+            arrives = now_ns + (link.delay(link.random) if link.fixed_ns is None else link.fixed_ns)
         event, self.next_event = self.next_event, self.next_event + 1
         self.rows += pack_with_tail(now_ns, arrives, cause, tail)
         self.bodies.append(m)
@@ -322,8 +325,8 @@ class Cluster(Ledger):
     def crash(self, node: Node) -> None:
         """Everything that was not on the disk is lost: fields, timers, what waits for the disk or at the node."""
         self.unborn -= BIRTH in node.timers
-        for _due_ns, event in node.timers.values():
-            self.settled(event, DOWN)
+        for timer in node.timers.values():
+            self.settled(timer.event, DOWN)
         for event, *_rest in node.inbox:
             if self.fate(event) == WAITING:  # a timer cancelled meanwhile may be forgotten already
                 self.settled(event, DOWN)

@@ -17,7 +17,7 @@ Change = tuple[int, str, str, int, object, int]
 """A row of the table `changes`: (at_ns, node, field, kind of edit, value or edit, event)."""
 
 OPTIONS = orjson.OPT_SORT_KEYS | orjson.OPT_PASSTHROUGH_DATACLASS
-EXPONENT = re.compile(rb"-(?<=\de-)" if orjson.dumps(1e16) == b"1e+16" else rb"e(?<=\de)")
+EXPONENT = re.compile(rb"e-(?<=\de-)" if orjson.dumps(1e16) == b"1e+16" else rb"e(?<=\de)")
 """Finds a float whose exponent `json` may write differently: a negative one, or any with older versions of orjson."""
 
 _exact_tuple = cast(Callable[[object], object], ().__add__)

@@ -62,8 +62,8 @@ class Observer:
         latest: dict[str, int] = {}
         for node in (self._cluster.nodes[id] for id in nodes):
             now_ns = clock_of(node)
-            for key, (due_ns, _event) in node.timers.items():
-                latest[key[0]] = max(latest.get(key[0], 0), due_ns - now_ns)
+            for key, timer in node.timers.items():
+                latest[key[0]] = max(latest.get(key[0], 0), timer.due_ns - now_ns)
         return [left_ns for left_ns in latest.values() if left_ns > 0]
 
     def hubs(self) -> list[str]:

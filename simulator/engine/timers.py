@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable, Hashable, Iterator
+from dataclasses import dataclass
 from heapq import heappush
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from simulator.engine.clock import NEVER
 from simulator.engine.rows import CANCELLED, ENGINE, IN_FLIGHT, SIZE, TIMER, WHAT, pack
@@ -18,15 +19,15 @@ if TYPE_CHECKING:
 Key = tuple[str, Hashable] | tuple[str, Hashable, int]
 
 
-class Timer(NamedTuple):
+@dataclass(slots=True, order=True)
+class Timer:
     """A pending timer, due when the node's clock shows `due_ns`. `event` is the number of its row."""
 
     due_ns: int
     event: int
 
-
-new_tuple = tuple.__new__
-"""Builds a NamedTuple in half the usual time. Nearly every message sets a timer."""
+    def __iter__(self) -> Iterator[int]:
+        return iter((self.due_ns, self.event))
 
 
 def clock_of(node: Node) -> int:
@@ -64,7 +65,7 @@ def soon(node: Node, name: str, about: Hashable) -> None:
     cluster = node.cluster
     event = cluster.row(cluster.now_ns, node.index, node.index, 0, ENGINE)
     key = (name, about, event)
-    node.timers[key] = new_tuple(Timer, (0, event))
+    node.timers[key] = Timer(0, event)
     heappush(cluster.heap, (cluster.now_ns, event, node, key, cluster.handler(type(node), f"on_{name}")))
 
 
@@ -81,7 +82,7 @@ def _put(node: Node, key: Key, due_ns: int, at_ns: int) -> None:
     cluster.others += 1
     cluster.rows.extend(pack(cluster.now_ns, at_ns, cluster.event, index, index, kind, IN_FLIGHT, TIMER))
     cluster.bodies.append(key[1])
-    node.timers[key] = new_tuple(Timer, (due_ns, event))
+    node.timers[key] = Timer(due_ns, event)
     heappush(cluster.heap, (at_ns, event, node, key, handler))
 
 
