@@ -61,6 +61,7 @@ class Protocol:
             check_unchecked_nodes(facts, config)
         kernel = CheckedCluster if facts.check_nodes else Cluster
         self.cluster = kernel(facts, config, seed, config.network.law(), config.setup(), self.trace if keep else None)
+        self.cluster.telling.may_reorder = facts.check_nodes or not facts.plain_values
         if facts.check_nodes:
             check_messages(self.cluster)
             check_watches(self.cluster)

@@ -90,7 +90,8 @@ class System:
     sample:     how many messages and timers a Segment holds at most, where fewer than usual will do (engine/recording.py); 0: as usual.
     check_nodes: whether the fields of a node are checked after every event (engine/checked_cluster.py). Built-in systems turn it
                 off for speed and leave that to their tests; their nodes cannot have a field called `state`.
-    plain_values: whether no field or note ever holds an Enum, NaN or infinity. The trace is then hashed faster (engine/fast_json.py).
+    plain_values: whether no field or note ever holds an Enum, NaN or infinity, and no handler deletes a field. The trace is then
+                recorded and hashed faster (engine/fast_json.py).
     cache:      what the kernel works out once for all runs.
     """
 

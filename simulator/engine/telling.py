@@ -65,7 +65,7 @@ class Telling:
         self._changes: list[tuple] = []
         self.values: list = []  # the whole value of each row of changes that holds only an edit, until the rows are taken
         self._usual: dict[int, UsualChanges] = {}  # by the node's index
-        self._may_reorder = False  # whether a handler may delete a field and assign it again; no built-in one does
+        self.may_reorder = True  # whether a handler may delete a field and assign it again
         self._layouts = cache.setdefault(("layouts", trace is not None), {})
         self._postponed: dict[str, Property] = {}  # to be asked once every node has started
         self.hashed = 0  # rows before this one are in the digest
@@ -77,12 +77,11 @@ class Telling:
 
     def begun(self, node) -> None:
         """`node` has the fields with which it starts, or starts again."""
-        self._may_reorder |= not type(node).__module__.startswith("simulator.systems.")
         self._usual[node.index] = usual_changes(self._layouts, tuple(node.__dict__), self.trace is not None)
 
     def changed(self, world, node, handler=None) -> None:
         """Note which fields of `node` changed, and ask the properties that watch them. handler: the one that has run, if known."""
-        state, seen, changes, names = node.__dict__, node.seen, self._changes, ()
+        state, seen, changes, names, id = node.__dict__, node.seen, self._changes, (), node.id
         try:
             for name, alone, recorded in self._usual[node.index].by_handler[handler]:
                 if state[name] is not seen[name] and (value := state[name]) != (old := seen[name]):
@@ -91,15 +90,15 @@ class Telling:
                     if not recorded:
                         continue
                     if type(value) not in EDITORS:
-                        changes.append((world.now_ns, node.id, name, WHOLE, value, world.event))
+                        changes.append((world.now_ns, id, name, WHOLE, value, world.event))
                         continue
                     kind, what = EDITORS[type(value)](old, value)
-                    changes.append((world.now_ns, node.id, name, kind, what, world.event))
+                    changes.append((world.now_ns, id, name, kind, what, world.event))
                     if kind != WHOLE:
                         self.values.append(value)
         except KeyError:  # the handler runs for the first time, or has deleted a field
             pass
-        if not names or state != seen or (self._may_reorder and len(names) > 1 and tuple(state) != self._usual[node.index].fields):
+        if not names or state != seen or (self.may_reorder and len(names) > 1 and tuple(state) != self._usual[node.index].fields):
             names = self._changed_unusually(world, node, handler, names)
         node.seen = state.copy()
         self.revision += 1
@@ -115,7 +114,7 @@ class Telling:
     def _changed_unusually(self, world, node, handler, noted: tuple[str, ...]) -> tuple[str, ...]:
         """Compare every field. noted: those that have their rows already. Returns all that changed, in their order."""
         state, seen = node.__dict__, node.seen
-        if len(state) == len(seen) and not (self._may_reorder and tuple(state) != tuple(seen)):  # then they hold the same fields in the same order
+        if len(state) == len(seen) and not (self.may_reorder and tuple(state) != tuple(seen)):  # then they hold the same fields in the same order
             suspects = compress(state, map(is_not, state.values(), seen.values()))
         else:
             suspects = state

@@ -50,6 +50,7 @@ class Telling:
     display: DisplayLog
     observer: Callable[[Node, tuple[str, ...]], None] | None
     revision: int
+    may_reorder: bool
     def __init__(
         self, trace: Trace | None, properties: tuple[Property, ...], cache: dict[object, object], timed: tuple[str, ...] = ()
     ) -> None: ...

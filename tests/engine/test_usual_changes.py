@@ -57,6 +57,7 @@ def test_rows_and_checks_are_those_of_comparing_every_field(seed):
             self.set_timer("tick", 1)
 
     cluster = started(Restless, always("", watch=("_b", "late"))(lambda world: asked.append(world.event)))
+    cluster.telling.may_reorder = seed % 2 == 0
     cluster.run(200)
     cluster.settle()
     assert cluster.telling.trace.take()["changes"] == expected and len(expected) > 100
