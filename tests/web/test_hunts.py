@@ -178,6 +178,15 @@ def test_the_page_says_the_rate_the_interval_and_the_schedule(visitor, found):
     assert all(action["said"] in text for action in said["shrunk"]["actions"])
 
 
+@pytest.mark.proof
+def test_the_page_says_when_shrinking_ran_out_of_attempts(visitor, found):
+    assert "may not be minimal" not in visitor.get(f"/hunts/{found.pk}/").content.decode()
+    crash = {"at_ns": 1, "kind": "crash", "target": "acceptor-0", "params": {}}
+    Hunt.objects.filter(pk=found.pk).update(shrinking=found.shrinking | {"state": "exhausted", "actions": [crash]})
+    text = visitor.get(f"/hunts/{found.pk}/").content.decode()
+    assert "may not be minimal" in text and "so far (attempts" not in text
+
+
 def test_a_page_of_a_hunt_that_goes_on_reloads_without_a_script(visitor, protocol):
     hunt = service.create_hunt(PROTOCOL, who_of(visitor), SEEDS)
     text = visitor.get(f"/hunts/{hunt.pk}/").content.decode()

@@ -92,6 +92,10 @@ def _shrunk(hunt: dict) -> str:
             "Fault schedule shrunk to {after} of {before} faults (attempts: {tried}). If any remaining fault is removed, the invariant "
             "holds.", after)
         return sentence.format(**values)
+    if hunt["state"] == "done":
+        sentence = _("Fault schedule shrunk to {after} of {before} faults. Shrinking stopped after {tried} attempts, so the schedule may "
+                     "not be minimal.")
+        return sentence.format(**values)
     return ngettext("Fault schedule shrunk to {after} of {before} faults so far (attempts: {tried}).",
                     "Fault schedule shrunk to {after} of {before} faults so far (attempts: {tried}).", after).format(**values)
 
