@@ -162,6 +162,17 @@ def test_a_folder_is_loaded_and_edits_take_effect(tmp_path):
             distviz.simulate("token-ring")
 
 
+def test_another_folder_with_the_same_file_name_replaces_the_first(tmp_path):
+    source = example("add-a-system.md")
+    for name, text in (("correct", source), ("faulty", source.replace("if self.index == 0:", "if self.index < 2:"))):
+        (tmp_path / name).mkdir()
+        (tmp_path / name / "token_ring.py").write_text(text)
+    with opened(tmp_path / "correct"):
+        for name in ("correct", "faulty", "correct"):
+            assert distviz.load_systems(tmp_path / name) == ["token-ring"]
+            assert distviz.simulate("token-ring").ok == (name == "correct")
+
+
 def test_check_system_reports_a_folders_refused_scenario(tmp_path):
     with opened(tmp_path) as folder:
         folder.save("token_ring.py", example("add-a-system.md"))

@@ -55,15 +55,18 @@ def refresh(path: Path | None = None) -> bool:
             stamp = files.stamp(folder)
             if (before.path, before.stamp) == (folder, stamp):
                 return attempt > 0
-            _current[:] = [_loaded(folder, stamp, before.found)]
+            _current[:] = [_loaded(folder, stamp, before)]
     return True
 
 
-def _loaded(folder: Path, stamp: str, old: FolderContents) -> Folder:
+def _loaded(folder: Path, stamp: str, before: Folder) -> Folder:
     """Load the folder, and replace the previously registered systems and strategies."""
-    from simulator.runs.custom_systems.loading import load  # deferred, because it imports pydantic
+    from simulator.runs.custom_systems.loading import forget, load  # deferred, because it imports pydantic
     from simulator.runs.custom_systems.scenarios import scenarios_of
 
+    if before.path != folder:
+        forget(before.path)
+    old = before.found
     found = load(folder, old)
     found.systems |= {name: system for name, system in old.systems.items() if name in found.errors}
     found.strategies |= {name: strategy for name, strategy in old.strategies.items() if name in found.errors}

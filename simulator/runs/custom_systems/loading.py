@@ -53,6 +53,12 @@ def load(folder: Path, old: FolderContents) -> FolderContents:
     return found
 
 
+def forget(folder: Path) -> None:
+    """Take a folder that was loaded off the import path, so that another one can have modules of the same names."""
+    _unload(folder)
+    sys.path[:] = [path for path in sys.path if path != str(folder)]
+
+
 def _collect_strategies(folder: Path, old: FolderContents) -> AbstractContextManager[dict[str, Strategy]]:
     """Collects the folder's strategies. That imports the built-in ones and NumPy, so a folder that cannot have any skips it."""
     if not files.mentions(folder, b"strateg"):
