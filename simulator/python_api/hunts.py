@@ -29,10 +29,14 @@ Row = dict[str, object]
 
 
 class Hunt(Outcome):
-    """The result of a fault-injection search. `summary` is what `distviz hunt --json` prints, and `scenario` has the nemesis on."""
+    """The result of a fault-injection search. `summary` is what `distviz hunt --json` prints, and `scenario` has the nemesis on.
 
-    def __init__(self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None, stop_at_first: bool = False) -> None:
-        self.scenario = scenario
+    `url` is the hunt's page if a server computed it.
+    """
+
+    def __init__(self, scenario: Scenario, model: str, tally: Tally, shrinking: Shrinking | None, stop_at_first: bool = False,
+                 url: str | None = None) -> None:
+        self.scenario, self.url = scenario, url
         self.seeds, self.violations = cast(int, tally["done"]), cast(int, tally["violations"])
         self.unchecked = unchecked_seeds(tally)
         self.rate, self.interval = self.violations / self.seeds, search.interval(self.violations, self.seeds)
@@ -162,9 +166,10 @@ def hunt(scenario: Source, options: Options | None = None, *, seeds: int = 1000,
         check_model(model or "", document.facts)
         if server is None:
             tally = search_seeds(document, range(first_seed, first_seed + seeds), model or "", jobs, progress, stop_at_first)
-            shrinking = minimization.shrink(document, tally)
+            shrinking, url = minimization.shrink(document, tally), None
         else:
             from simulator.python_api.remote import remote_hunt
 
-            tally, shrinking = remote_hunt(server, token, document, first_seed, seeds, model or "", progress)
-    return Hunt(Scenario(replace(loaded.inputs, document=document, journal=(), seed=None)), model or "", tally, shrinking, stop_at_first)
+            tally, shrinking, url = remote_hunt(server, token, document, first_seed, seeds, model or "", progress)
+    hunted = Scenario(replace(loaded.inputs, document=document, journal=(), seed=None))
+    return Hunt(hunted, model or "", tally, shrinking, stop_at_first, url)

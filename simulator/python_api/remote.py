@@ -23,6 +23,7 @@ from simulator.scenarios.recordings.recording import Recording
 FIRST_POLL_S, LAST_POLL_S = 0.1, 1.0
 UNATTENDED_POLLS = 15
 """A server may start its workers on demand, so a job is not reported at once if it has none."""
+COMPILING_POLLS = 5
 
 Json = dict[str, object]
 
@@ -38,6 +39,7 @@ class Job(TypedDict):
     seeds: int
     total: NotRequired[int]
     stamp: NotRequired[int]
+    compiled: NotRequired[float | None]
     unattended: bool
     error: str | None
     raw: NotRequired[dict[str, Json]]
@@ -63,8 +65,8 @@ def remote_experiment(server: str, token: str | None, experiment: LocalExperimen
 
 
 def remote_hunt(server: str, token: str | None, document: ScenarioDocument, first_seed: int, seeds: int, model: str,
-                progress: Progress | None) -> tuple[Json, Json | None]:
-    """The tally of a hunted `document`, and the shrinking of its earliest violation, as the server computes them."""
+                progress: Progress | None) -> tuple[Json, Json | None, str]:
+    """The tally of a hunted `document` and the shrinking of its earliest violation, as the server computes them, and its page's URL."""
     # `config` keeps the server from turning on a nemesis whose rate is 0.
     body = {"document": document.document(), "config": document.config, "first_seed": first_seed, "seeds": seeds, "model": model}
     with Client(server, token) as client:
@@ -73,7 +75,7 @@ def remote_hunt(server: str, token: str | None, document: ScenarioDocument, firs
         raw = _job(client, _results(client, f"/api/hunts/{job['id']}/?raw=true")).get("raw")
         if raw is None:
             raise _too_old(client)
-        return raw["tally"], raw["shrinking"]
+        return raw["tally"], raw["shrinking"], f"{client.url}/hunts/{job['id']}/"
 
 
 def _check_system(client: Client, document: ScenarioDocument) -> None:
@@ -110,7 +112,7 @@ def _create(client: Client, noun: str, body: bytes) -> Job:
 
 
 def _wait(client: Client, noun: str, job: Job, document: ScenarioDocument, progress: Progress | None) -> Job:
-    pause_s, unattended, version = FIRST_POLL_S, 0, engine_version(document.document())
+    pause_s, unattended, compiling, version = FIRST_POLL_S, 0, 0, engine_version(document.document())
     while True:
         _check_version(client, job, document, version)  # every time: after an upgrade, the server restarts the job with its new engine
         if progress:
@@ -120,6 +122,10 @@ def _wait(client: Client, noun: str, job: Job, document: ScenarioDocument, progr
         unattended = unattended + 1 if job["unattended"] else 0
         if unattended == UNATTENDED_POLLS:
             warnings.warn(f"The {noun} is queued, but no worker of {client.url} is responding.", RuntimeWarning, stacklevel=2)
+        compiling += job.get("compiled") is not None
+        if compiling == COMPILING_POLLS and job.get("compiled") is not None:
+            warnings.warn(f"The {noun} is waiting for {client.url} to compile its kernel. That happens once after an installation or "
+                          "upgrade, and can take a few minutes.", RuntimeWarning, stacklevel=2)
         time.sleep(pause_s)
         pause_s = min(1.5 * pause_s, LAST_POLL_S)
         found = client.get_with_retries(f"/api/{noun}s/{job['id']}/" + (f"?since={job['stamp']}" if "stamp" in job else ""))

@@ -111,6 +111,7 @@ def test_a_log_that_the_server_has_with_another_fit_is_refused(there, tmp_path):
 def test_a_server_gives_the_local_hunt(given, violated, there, ring):
     local, served = distviz.hunt(**given, jobs=1), distviz.hunt(**given, **there)
     assert (served.summary, repr(served)) == (local.summary, repr(local)) and served.ok is not violated
+    assert local.url is None and served.url.startswith(f"{there['server']}/hunts/")
 
 
 def test_an_open_server_needs_no_token(server):

@@ -107,7 +107,7 @@ class Command(TerminalCommand, hunt.Command):
                 return tally
             from simulator.python_api.remote import remote_hunt
 
-            tally, shrinking = remote_hunt(server, token, document, seeds[0], len(seeds), model, update)
+            tally, shrinking, _url = remote_hunt(server, token, document, seeds[0], len(seeds), model, update)
             self._from_server = (shrinking,)
             return tally
         except DistvizError as error:
