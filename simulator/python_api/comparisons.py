@@ -112,7 +112,7 @@ class Comparison:
         return {str(row["key"]): row for metrics in fullest_first for row in metrics}
 
     def _details(self) -> list[str | Table]:
-        return [*(f"Warning: {warning}" for warning in self.warnings), self.metrics]
+        return [*(f"Warning: {warning}" for warning in self.warnings), Table.from_rows(map(_readable, self.metrics))]
 
 
 def compare(scenario: Source, lanes: Sequence[str] | Mapping[str, Options] | None = None, *, options: Options | None = None,
@@ -171,3 +171,11 @@ def _lane(base: Scenario, label: str, changes: Options) -> Scenario:
 
 def _figures(run: Run) -> dict[str, float | None]:
     return {str(row["key"]): cast(float | None, row["value"]) for row in run.metrics}
+
+
+def _readable(row: dict[str, object]) -> dict[str, object]:
+    """A row of `Comparison.metrics` for people: fractions become percentages, and truth values words."""
+    values = {lane: cast(float, value) for lane, value in row.items() if lane not in ("metric", "unit") and value is not None}
+    if row["unit"] == "yes":
+        return row | {"unit": ""} | {lane: "yes" if value else "no" for lane, value in values.items()}
+    return row | {"unit": "%"} | {lane: 100 * value for lane, value in values.items()} if row["unit"] == "share" else row

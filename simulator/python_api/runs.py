@@ -173,7 +173,7 @@ class Run(Outcome):
         return open_in_browser(self.html(), self.scenario.system)
 
     def __repr__(self) -> str:
-        return display.as_text(f"{self.scenario.title}, seed {self.seed}: {self.verdict}", self._notes())
+        return display.as_text(f"{self.scenario.heading}, seed {self.seed}: {self.verdict}", self._notes())
 
     def _repr_html_(self) -> str:
         stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, cast(int, self.summary["events"]))

@@ -29,12 +29,18 @@ from simulator.scenarios.spelling import did_you_mean
 if TYPE_CHECKING:
     from simulator.scenarios.recordings.recording import Recording
 
+MAX_TITLE = 200
+
 
 @dataclass(frozen=True, repr=False, eq=False)
 class Scenario:
-    """A validated scenario with its seed and the logs that it replays. Made by `load_scenario` and the readers."""
+    """A validated scenario with its seed and the logs that it replays. Made by `load_scenario` and the readers.
+
+    changes: the system's options that were overridden, as KEY=VALUE.
+    """
 
     inputs: Inputs
+    changes: tuple[str, ...] = ()
 
     @property
     def document(self) -> ScenarioDocument:
@@ -65,6 +71,12 @@ class Scenario:
     def title(self) -> str:
         """The English title."""
         return str(in_language(self.document.title, "en"))
+
+    @property
+    def heading(self) -> str:
+        """The title with `changes`, which may contradict it."""
+        text = f"{self.title} ({', '.join(self.changes)})" if self.changes else self.title
+        return text if len(text) <= MAX_TITLE else f"{text[:MAX_TITLE - 2]}…)"
 
     @property
     def description(self) -> str:
@@ -123,7 +135,10 @@ def load_scenario(scenario: Source, options: Options | None = None, *, seed: int
         inputs = simulation_inputs.combined(given, base, log.recording if log else None, proxy_config.setup if proxy_config else None)
         if seed is not None or any(pair.startswith("seed=") for pair in pairs):
             inputs = replace(inputs, seed=None)
-        return Scenario(replace(inputs, document=_changed(inputs.document, seed, actions)))
+        document = _changed(inputs.document, seed, actions)
+    changes = {pair.partition("=")[0]: pair for pair in (*(scenario.changes if isinstance(scenario, Scenario) else ()), *pairs)}
+    of_system = tuple(pair for path, pair in changes.items() if path.partition(".")[0] in ("config", *document.config))
+    return Scenario(replace(inputs, document=document), of_system)
 
 
 def load_systems(path: str | os.PathLike[str]) -> list[str]:

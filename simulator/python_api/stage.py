@@ -8,6 +8,7 @@ import re
 import tempfile
 import webbrowser
 from collections.abc import Sequence
+from dataclasses import replace
 from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -59,6 +60,8 @@ def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: i
     if digests and [lane.summary["digest"] for lane in played] != list(digests):
         raise DistvizError("The stage cannot show this run, because the system's code has changed or is not deterministic. "
                            "Simulate it again.", "system")
+    if len(lanes) == 1 and lanes[0].changes:
+        played = [replace(played[0], document={**played[0].document, "title": lanes[0].heading})]
     return stage_process.render(Request(played, max(0, min(at_ns, first.duration_ns)), loaded.path if loaded else None, systems))
 
 

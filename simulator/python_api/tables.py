@@ -108,7 +108,8 @@ class Table:
         sides = ["right" if numeric else "left" for numeric in self._numeric()]
 
         def row(tag: str, cells: list[str]) -> str:
-            parts = (f'<{tag} style="text-align:{side}">{escape(cell)}</{tag}>' for cell, side in zip(cells, sides, strict=True))
+            parts = (f'<{tag} style="text-align:{side}{"" if " " in cell else ";white-space:nowrap"}">{escape(cell)}</{tag}>'
+                     for cell, side in zip(cells, sides, strict=True))
             return f"<tr>{''.join(parts)}</tr>"
 
         body = "".join(row("td", cells) for cells in self._shown())

@@ -151,3 +151,19 @@ def test_a_comparison_defaults_to_the_suggested_lanes_and_names_a_violating_one(
 def test_the_list_has_every_builtin_scenario():
     assert sorted(distviz.list_scenarios()["key"]) == sorted(builtin())
     assert set(distviz.list_scenarios("raft")["system"]) == {"raft"}
+
+
+def test_a_run_is_headed_by_the_options_that_were_changed():
+    scenario = distviz.load_scenario("one-slow-server", SHORT | {"strategy.name": "random"})
+    run = distviz.simulate(scenario, {"strategy.name": "peak_ewma", "seed": 4})
+    heading = "Round robin with one slow server (strategy.name=peak_ewma)"
+    assert repr(run).startswith(f"{heading}, seed 4:") and f"<title>{heading}" in run.html()
+    assert run.scenario.to_dict()["title"] == builtin()["one-slow-server"].document()["title"]
+
+
+def test_a_comparison_displays_percentages_and_words():
+    comparison = distviz.compare("calm", ["random", "round_robin"], options=SHORT)
+    rows = {row["metric"]: row for row in comparison.metrics}
+    lines = [line.split() for line in repr(comparison).splitlines()]
+    assert rows["Load sustained"]["random"] is True and ["Load", "sustained", "yes", "yes"] in lines
+    assert ["Utilisation", "%", *(f"{100 * rows['Utilisation'][lane]:.5g}" for lane in comparison.runs)] in lines
