@@ -87,6 +87,9 @@ def test_lowest_latency_is_reported_for_displayed_metric(latencies, lower, measu
                      "that sustain the load, for 1 of the 2 settings of the other options."),
     (["ess", "ess"], "This load cannot be sustained with Servers = 4. No configuration has a significantly lower p99 latency than all "
                      "others that sustain the load, for any of the 2 settings of the other options."),
+    (["ess", "ees"], "This load cannot be sustained with Servers = 4. Only Servers = 16 can sustain the load for 1 of the 2 settings of "
+                     "the other options. The load is sustained in 3 of 6 configurations. Where several configurations sustain the load "
+                     "(1 of the 2 settings of the other options), none has a significantly lower p99 latency than all others."),
     (["eee", "eee"], "No configuration can sustain this load."),
 ])
 def test_no_difference_is_significant_against_configurations_without_a_value(states, said):

@@ -51,6 +51,8 @@ SHARED_WINS = N_("{names} each have a significantly lower {measure} than all oth
                  "for {count} of the {points} settings of the other options.")
 NO_WINS = N_("No configuration has a significantly lower {measure} than all others that sustain the load, "
              "for any of the {points} settings of the other options.")
+NO_WINS_WHERE_CONTESTED = N_("Where several configurations sustain the load ({count} of the {points} settings of the other options), "
+                             "none has a significantly lower {measure} than all others.")
 UNSTABLE = N_("The system is unstable with {names}, so there is no latency to compare.")
 ALWAYS_ONLY = N_("Only {name} can sustain this load.")
 SOMETIMES_ONLY = N_("Only {name} can sustain the load for {count} of the {points} settings of the other options.")
@@ -266,6 +268,8 @@ def _many_points(points: Sequence[LatencyPoint], measure: LatencyMetric, name: C
     contested = [point for point in points if len(point["served"]) > 1]
     wins = [best for point in contested if (best := point["bests"][measure]) is not None]
     values = {"measure": Phrase(MEASURES[measure]), "points": len(points)}
+    if not wins and 0 < len(contested) < len(points):
+        return [Phrase(NO_WINS_WHERE_CONTESTED, count=len(contested), **values)]
     if not wins:
         return [Phrase(NO_WINS, **values)] if contested else []
     most = max(map(wins.count, wins))
