@@ -89,7 +89,7 @@ class Progress:
                         bar.remove_task(task)
                     shown, task = step, bar.add_task(step[0], total=total, completed=done, count="", time="")
                 left_s, elapsed_s = bar.tasks[0].time_remaining, bar.tasks[0].elapsed or 0
-                clock = f"{left_s:,.0f} s left" if left_s else f"{elapsed_s:,.0f} s"
+                clock = f"{_clock(left_s)} left" if left_s else _clock(elapsed_s)
                 bar.update(task, total=total, completed=done, count=_count(done, total, step[1]), time=clock, refresh=True)
                 self._over.wait(REDRAW_S)
 
@@ -102,6 +102,11 @@ class _Raw:
 
     def write(self, text: str) -> None:
         self._stream.write(text, style_func=str, ending="")
+
+
+def _clock(seconds: float) -> str:
+    minutes = round(seconds / 60)
+    return f"{seconds:.0f} s" if seconds < 120 else f"{minutes} min" if minutes < 120 else f"{minutes // 60:,} h {minutes % 60} min"
 
 
 def _count(done: int, total: int | None, unit: str) -> str:

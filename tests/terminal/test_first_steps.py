@@ -76,6 +76,14 @@ def test_a_system_that_is_not_loaded_is_named_with_the_way_to_load_it(tmp_path):
     assert raised.value.field == "system"
 
 
+def test_a_python_file_in_place_of_its_folder_or_a_scenario_is_explained(tmp_path):
+    (path := tmp_path / "own.py").write_text("import distviz")
+    for words in ((str(path),), ("paxos-duel", "--systems", str(path))):
+        with pytest.raises(CommandError) as raised:
+            piped("simulate", *words)
+        assert str(raised.value).endswith(f"--systems {tmp_path}")
+
+
 @pytest.mark.parametrize(("one", "many"), [("strategy", "strategies"), ("system", "systems"), ("scenario", "scenarios"), ("bug", "bugs"),
                                            ("invariant", "invariants"), ("option", "options")])
 def test_list_takes_the_singular(one, many):

@@ -36,7 +36,8 @@ def use_systems(path: Path | None, stderr: OutputWrapper) -> None:
     if path is None:
         return
     if not path.is_dir():
-        raise CommandError(f"the folder {path} does not exist")
+        raise CommandError(f"{path} is a file: pass its folder, with --systems {path.parent}" if path.exists() else
+                           f"the folder {path} does not exist")
     import_module("simulator.systems")  # first, so that the folder cannot take the name of a built-in one
     from simulator.runs.custom_systems import folder
 
