@@ -4,14 +4,11 @@
 tests/systems/planted_bugs.py, where most workloads and nemeses were chosen to expose that bug.
 """
 
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from functools import cache, partial
-from itertools import count
 from typing import NamedTuple
 
 from simulator.scenarios.document import ScenarioDocument, with_config
-from simulator.scenarios.hunts.search import hunted, search
 from simulator.scenarios.library import builtin
 from tests.systems.planted_bugs import Setup, setups
 
@@ -73,15 +70,6 @@ class Case(NamedTuple):
     scenario: Callable[[str, int], ScenarioDocument]
 
 
-class Trial(NamedTuple):
-    """One seed of a hunt."""
-
-    seed: int
-    found: bool
-    events: int
-    cpu_s: float
-
-
 @cache
 def cases() -> dict[str, Case]:
     """All cases, by "plain/SYSTEM-BUG" or "tuned/SYSTEM-BUG"."""
@@ -100,23 +88,6 @@ def scenario_key(setup: Setup) -> str:
     """The built-in scenario of a bug's plain case."""
     special = [key for key, bugs in SPECIAL_SCENARIOS.items() if setup.bug in bugs and builtin()[key].system == setup.system]
     return special[0] if special else SCENARIOS[setup.system]
-
-
-def trials(case: Case, overrides: dict, first_seed: int, finds: int, cap_s: float) -> Iterator[Trial]:
-    """Hunt seed by seed, until `finds` seeds have violated an invariant or `cap_s` CPU-seconds are spent."""
-    spent_s, scenario, document = 0.0, None, None
-    for seed in count(first_seed):
-        if (made := case.scenario(case.bug, seed)) is not scenario and (scenario is None or made.config != scenario.config):
-            scenario, document = made, hunted(made, overrides)
-        if seed == first_seed:
-            search(document, [0])  # imports, caches and compiled kernels are not part of the search
-        began = time.process_time()
-        tally = search(document, [seed])
-        trial = Trial(seed, bool(tally["violations"]), tally["events"], time.process_time() - began)
-        yield trial
-        spent_s, finds = spent_s + trial.cpu_s, finds - trial.found
-        if not finds or spent_s >= cap_s:
-            return
 
 
 def _built_in(key: str, faulty: str, _seed: int) -> ScenarioDocument:
