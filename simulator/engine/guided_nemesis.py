@@ -234,6 +234,13 @@ class GuidedNemesis(Nemesis):
             up = [node for node in up if node.role == role]
         return self._pick(up).id if up else None
 
+    def _servers(self, nodes: list[str]) -> list[str]:
+        return self._observer.servers(nodes) if self._observer else nodes
+
+    def _server_near(self, cluster: Cluster, peers: list[str]) -> str | None:
+        servers = self._servers(peers) or self._servers([node.id for node in cluster.ordered if node.engine_state == "up"])
+        return self._pick(servers) if servers else None
+
     def _sample(self, ids: list[str]) -> list[str]:
         return ids if len(ids) <= MAX_GROUP else list(dict.fromkeys(self._pick(ids) for _ in range(MAX_GROUP)))
 
@@ -244,6 +251,8 @@ class GuidedNemesis(Nemesis):
 
     def _inject(self, cluster: Cluster, node: str, peers: list[str], kinds: Sequence[str] = ()) -> None:
         """Queue the actions of one fault at `node`. peers: the nodes that it has just exchanged messages with."""
+        if self._mix.clients == "spared" and not self._servers([node]) and (server := self._server_near(cluster, peers)):
+            node, peers = server, []
         if self._is_avoided(node):
             node, peers = self._pick(peers or [self._any_node(cluster) or node]), [node]
         choices, outlasting_ns = list(kinds or self._mix.faults), self._outlasting_ns(cluster, [node, *peers])
@@ -280,6 +289,8 @@ class GuidedNemesis(Nemesis):
         others = [other for other in present if other in used] or present
         if not others:
             return
+        if self._mix.clients == "spared" and self._servers([node]) and (servers := self._servers(others)):
+            others, peers = servers, self._servers(peers)
         scope = self._chance.below(3)
         if scope == 0:
             others = [self._pick(peers or others)]
@@ -302,10 +313,12 @@ class GuidedNemesis(Nemesis):
             self._start(cluster, Wound(fault.does, target, fault.undo, undone, stopped), params, [link] * (fault.does == "cut"), end_ns)
 
     def _split(self, cluster: Cluster, node: str, end_ns: int) -> None:
-        """A partition around `node`. Some nodes of other roles, such as its clients, may still reach it."""
+        """A partition around `node`. Some nodes of other roles may be on its side. Nodes that are in neither group reach both."""
         nodes = [other.id for other in cluster.ordered if other.engine_state != "removed"]
         if node not in nodes or self._has(PALETTE["partition"], "") or not self._may_stop(cluster, node):
             return
+        if self._mix.clients != "exposed" and node in (servers := self._servers(nodes)) and len(servers) > 1:
+            nodes = servers
         side, role = [node], cluster.nodes[node].role
         for other in self._sample([other for other in nodes if other != node]):
             chance = self._mix.follow_chance * (0.4 if cluster.nodes[other].role == role else 1)

@@ -31,7 +31,8 @@ class Observer:
         self._cluster, self._notify = cluster, notify
         self._counts: dict[Transition, int] = {}
         self._durable: dict[Transition, list[str]] = {}
-        self._total = 0
+        self._total = self._operations = 0
+        self._client_roles: set[str] = set()
         self._recent: deque[tuple[int, int]] = deque(maxlen=RECENT_MESSAGES)
         cluster.telling.observer = self._changed
 
@@ -56,6 +57,21 @@ class Observer:
     def receivers(self, node: str) -> set[str]:
         """The nodes that `node` has sent a message to. That a link exists says nothing: a gauge may have created it."""
         return {dst for dst, link in self._cluster.nodes[node].links.items() if link.ways}
+
+    def servers(self, nodes: list[str]) -> list[str]:
+        """`nodes` without the clients of a replicated service. Clients are the nodes of a role that has invoked an operation.
+
+        The only node of its role is not a client, since it may be a coordinator. And if no other role has several nodes, the clients
+        are what is distributed, as with a lock, so none is left out.
+        """
+        cluster = self._cluster
+        if len(cluster.operations) > self._operations:
+            callers = [cluster.nodes[id] for id in {operation.client for operation in cluster.operations[self._operations:]}]
+            self._client_roles.update(node.role for node in callers if len(cluster.playing[node.role]) > 1)
+            self._operations = len(cluster.operations)
+        if not any(len(members) > 1 for role, members in cluster.playing.items() if role not in self._client_roles):
+            return nodes
+        return [id for id in nodes if cluster.nodes[id].role not in self._client_roles]
 
     def timeouts_ns(self, nodes: Iterable[str]) -> list[int]:
         """For each name of a timer that is pending at one of `nodes`, the time until the last such timer expires."""

@@ -4,7 +4,7 @@ A mix that suits one bug can hide another. Frequent crashes, for example, keep a
 """
 
 from collections.abc import Sequence
-from typing import NamedTuple, TypeVar
+from typing import Literal, NamedTuple, TypeVar
 
 from simulator.engine.chance import Stream, exp, log
 
@@ -15,6 +15,9 @@ SHARES = {"crash_at": 0.3}
 LONGEST_SHARE = 1 / 4
 DURATION_RANGE = 30
 """The mean duration is log-uniform, from LONGEST_SHARE of the fault period down to this many times less."""
+
+Clients = Literal["exposed", "connected", "spared"]
+CLIENTS: tuple[Clients, ...] = ("exposed", "connected", "connected", "spared", "spared")
 
 T = TypeVar("T")
 
@@ -44,6 +47,12 @@ class Mix(NamedTuple):
     """A fault lasts until a pending timer, such as a lease, has expired, if the duration is varied."""
     sequel_chance: float
     """The repair of a fault brings the next one forward: it stops a node before those that fell behind can catch up."""
+    clients: Clients
+    """With "exposed", clients are nodes like any other. With "connected", they reach both sides of a partition between servers.
+    With "spared" they do too, and a fault that is aimed at a client or its link goes to a server instead.
+
+    A client that is cut off from the old leader or the new one cannot observe that the two disagree.
+    """
 
 
 def draw_mix(seed: int, faults: Sequence[str]) -> Mix:
@@ -66,4 +75,5 @@ def draw_mix(seed: int, faults: Sequence[str]) -> Mix:
         reboot_chance=one_of((0, 0.9, 0.9)),
         follow_chance=one_of((0, 0.5, 0.5)),
         outlast_chance=one_of((0, 0.7)),
-        sequel_chance=one_of((0, 0.7)))
+        sequel_chance=one_of((0, 0.7)),
+        clients=one_of(CLIENTS))

@@ -115,6 +115,12 @@ def test_guided_finds_a_rare_bug_at_least_three_times_as_often(key, bug, seeds):
     assert guided >= 3 * max(uniform, 1)
 
 
+def test_clients_that_reach_both_sides_of_a_partition_expose_stale_reads():
+    scenario = cases()["tuned/replicated_store-reads_without_checking"].scenario("reads_without_checking", 1)
+    guided, uniform = (search(hunted(scenario, overrides), range(1, 31))["violations"] for overrides in (None, UNIFORM))
+    assert guided >= 2 * max(uniform, 1)
+
+
 def test_a_lease_lock_without_fencing_fails_under_a_long_pause_or_delay(lease_lock):
     document = hunted(with_config(lease_lock, {"faulty": "no_fencing"}))
     tally = search(document, range(1, 301))
