@@ -171,6 +171,15 @@ class Playing:
         return self._simulation.summary() | {
             "events": self.events, "engine_version": ENGINE_VERSION, "digest": self.digest()}
 
+    def check_only(self) -> None:
+        """Before anything is computed: `summary` will not be asked, so a system may skip what only the summary needs."""
+        if hasattr(self._simulation, "check_only"):
+            self._simulation.check_only()
+
+    def checks(self) -> dict:
+        """At least "events", "breaches" and "reached" of the summary, also after `check_only`."""
+        return self._simulation.checks() if hasattr(self._simulation, "checks") else self.summary()
+
     def close(self) -> None:
         """Free the run's memory now instead of leaving it to the cycle collector. Nothing can be asked afterwards."""
         if hasattr(self._simulation, "close"):

@@ -97,6 +97,12 @@ def test_the_failing_seed_replays_with_a_trace_and_without_the_nemesis(key, bug)
     assert (shrinking["state"], shrinking["breach"]["at_ns"]) == ("going", found["at_ns"])
 
 
+def test_an_architecture_is_checked_without_verdicts_as_in_a_full_run():
+    document = with_bug("architecture-bug-to-find", "forgets_what_it_did")
+    tally = search(document, [1])
+    assert tally["violations"] and tally == tally_of(1, play.simulate(document, 1))
+
+
 def test_a_lost_promise_shrinks_to_a_few_actions_with_a_restart():
     document = with_bug("paxos-duel", "promise_is_not_persisted")
     found = search(document, range(1, 101))["earliest"][0]

@@ -54,6 +54,7 @@ def search(document: ScenarioDocument, seeds: Iterable[int], beat: Callable[[], 
     for seed in seeds:
         try:
             playing = play.prepare(document, seed, keep=False)
+            playing.check_only()
             playing.rush(lambda playing=playing: playing.events > events_at_most or beat())
             if playing.events > events_at_most:
                 sentence = N_("Seed {seed} needs more than {most:,} events: reduce duration_s.")
@@ -68,7 +69,7 @@ def search(document: ScenarioDocument, seeds: Iterable[int], beat: Callable[[], 
 
 def _checked_tally(document: ScenarioDocument, seed: int, playing, model: str) -> dict:
     """The tally of a finished run. With a model, its verdict replaces the invariants."""
-    summary = playing.summary()
+    summary = playing.checks()
     if model:
         decided, found = checked(playing.asked(), model)
         summary = summary | {"breaches": [found] if found else []}

@@ -45,7 +45,7 @@ if compiled.POSSIBLE:
 MAX_INTERPRETED_EVENTS = 1_000_000
 """About as many events as plain Python processes while the kernel compiles. A larger run waits for the compiler."""
 SAMPLES_PER_OBSERVATION = 4
-"""The verdicts need far fewer samples than a viewer. In a hunt, which has no viewer, computing the backlog is most of the work."""
+"""The verdicts need far fewer samples than a viewer. Without a viewer, computing the backlog is most of the work."""
 
 
 class Header(TypedDict, total=False):
@@ -86,6 +86,7 @@ class Architecture:
         self._cached_backlog: tuple[int, Backlog] | None = None  # with the number of events at which it was computed
         self.objective: Objective | None = None
         self.evidence = Evidence(self.state)
+        self._has_verdicts = True
         self.command(Command.START, 0)
         self.replica_sets = {part.name: ReplicaSet(self, part) for part in config.parts
                              if part.kind == "service" and (part.autoscaling or part.rollout)}
@@ -122,7 +123,9 @@ class Architecture:
             while self._callbacks and self._callbacks[0][0] == stop:
                 _time, _order, callback = heappop(self._callbacks)
                 callback()
-            if self.recording.next_ns == stop:
+            if self.recording.next_ns == stop and not self._has_verdicts:
+                self.recording.sample(self._backlog)  # the stop remains, because it empties the kernel's table of violations
+            elif self.recording.next_ns == stop:
                 self.recording.sample(self._backlog)
                 if stop % (SAMPLES_PER_OBSERVATION * self.cut.sample_ns) == 0 or stop == self.cut.duration_ns:
                     self.evidence.observe(stop, self.state, self._backlog())
@@ -271,6 +274,14 @@ class Architecture:
         """The unfinished calls, as rows of the call log."""
         assert table == "calls"
         return self.recording.open_calls()
+
+    def check_only(self) -> None:
+        """See Playing.check_only. The evidence for the verdicts costs more than the events."""
+        self._has_verdicts = False
+
+    def checks(self) -> dict[str, object]:
+        """See Playing.checks."""
+        return {"events": self.events, "breaches": list(invariants.violations(self).values()), "reached": {}}
 
     def summary(self) -> Summary:
         """The results so far."""
