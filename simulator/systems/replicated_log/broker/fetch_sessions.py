@@ -81,6 +81,9 @@ def update_position(broker: BrokerState, session: FetchSession, position: FetchP
 
 
 def _override(session: FetchSession, result: PartitionData) -> bool:
+    if session.follower:  # an offset that failed the checks must not be served later
+        session.offsets.pop(result.partition, None)
+        session.new_watermarks.pop(result.partition, None)
     session.overrides[result.partition] = result
     session.ready[result.partition] = None
     return False
