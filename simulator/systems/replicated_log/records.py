@@ -144,10 +144,12 @@ Epochs = tuple[tuple[int, int], ...]
 
 
 def with_epoch(epochs: Epochs, epoch: int, offset: int) -> Epochs:
-    """Add an epoch that starts at `offset`, dropping any epoch in which nothing was appended."""
-    if epochs and epochs[-1][0] >= epoch:
-        return epochs
-    return (*(entry for entry in epochs if entry[1] < offset), (epoch, offset))
+    """Continue with `epoch` at the log end `offset`, dropping any epoch in which nothing was appended.
+
+    That may be a later one: a deposed leader that has appended nothing goes on to fetch records of an earlier epoch.
+    """
+    used = tuple(entry for entry in epochs if entry[1] < offset)
+    return used if used and used[-1][0] >= epoch else (*used, (epoch, offset))
 
 
 def epoch_end(epochs: Epochs, epoch: int, end: int) -> tuple[int, int]:

@@ -47,6 +47,7 @@ def test_prefix_of_leader_log_is_not_truncated():
 
 def test_empty_epoch_is_dropped():
     assert with_epoch(((0, 0), (1, 10)), 2, 10) == ((0, 0), (2, 10))
+    assert with_epoch(((0, 0), (2, 10)), 0, 10) == ((0, 0),) and with_epoch(((0, 0), (2, 10)), 1, 10) == ((0, 0), (1, 10))
 
 
 @pytest.mark.parametrize("count", [3, 40])

@@ -4,9 +4,6 @@ from collections import Counter
 
 import pytest
 
-from simulator.scenarios.document import with_config
-from simulator.scenarios.hunts.minimization import rewritten
-from simulator.scenarios.library import builtin
 from simulator.scenarios.play import prepare
 from simulator.systems.replicated_log.broker import fetch_sessions, replica_fetcher
 from simulator.systems.replicated_log.controller.quorum import become_follower
@@ -146,17 +143,3 @@ def test_a_followers_high_watermark_does_not_excuse_a_read_beyond_the_leaders(mo
                         lambda broker, fetcher, fetched: apply(broker, fetcher, fetched._replace(high_watermark=1 << 60)))
     monkeypatch.setattr(fetch_sessions, "_readable", lambda _broker, replica, _session: replica.end)
     assert "reads_below_high_watermark" in played(config, 1.79, actions).breaches
-
-
-@pytest.mark.proof
-def test_a_leader_does_not_serve_a_follower_from_an_offset_that_it_has_rejected():
-    """A follower with a diverged record fetches with a newer epoch than its leader knows. The leader catches up, and appends."""
-    faults = [(1_990_868, "pause", "controller-0"), (234_386_503, "crash", "broker-0"), (234_396_503, "restart", "broker-0"),
-              (2_003_625_272, "delay_link", "controller-2->controller-1", {"ms": 1990.0}),
-              (3_688_355_939, "delay_link", "controller-2->controller-1", {"ms": 0.0}), (4_001_650_589, "resume", "controller-0"),
-              (5_382_512_692, "crash", "controller-1"), (5_382_522_692, "restart", "controller-1"),
-              (16_414_066_998, "pause", "controller-0")]
-    actions = [{"at_ns": at_ns, "kind": kind, "target": target, "params": dict(*params)} for at_ns, kind, target, *params in faults]
-    playing = prepare(rewritten(with_config(builtin()["log-late-write"], {"faulty": "none"}), actions), 3_008_005, keep=False)
-    playing.rush()
-    assert playing.breaches == {} and playing.refused == []

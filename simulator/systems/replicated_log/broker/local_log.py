@@ -27,7 +27,7 @@ def store(broker: BrokerState, replica: Replica, batches: Sequence[Batch]) -> No
     replica.end = batches[-1].base + batches[-1].records
     for batch in batches:
         _roll(broker, replica, batch)
-        if not replica.epochs or batch.epoch > replica.epochs[-1][0]:
+        if not replica.epochs or batch.epoch != replica.epochs[-1][0]:
             replica.epochs = with_epoch(replica.epochs, batch.epoch, batch.base)
         if batch.producer != NO_PRODUCER:
             track_producer(replica, batch)

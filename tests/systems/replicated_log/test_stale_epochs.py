@@ -1,0 +1,40 @@
+"""Brokers that act on outdated metadata. Each case is the minimal fault schedule of a hunt that once found a violation."""
+
+import pytest
+
+from simulator.scenarios.document import with_config
+from simulator.scenarios.hunts.minimization import rewritten
+from simulator.scenarios.library import builtin
+from simulator.scenarios.play import prepare
+from tests.systems.planted_bugs import setups
+
+pytestmark = pytest.mark.proof
+
+
+def violations(document, seed, faults):
+    actions = [{"at_ns": at_ns, "kind": kind, "target": target, "params": dict(*params)} for at_ns, kind, target, *params in faults]
+    playing = prepare(rewritten(with_config(document, {"faulty": "none"}), actions), seed, keep=False)
+    playing.rush()
+    assert playing.refused == []
+    return list(playing.breaches)
+
+
+def quick_failovers():
+    return next(setup for setup in setups().values() if (setup.bug, setup.variant) == ("late_writes_taken", "")).scenario("none", 1)
+
+
+def test_a_leader_does_not_serve_a_follower_from_an_offset_that_it_has_rejected():
+    assert violations(builtin()["log-late-write"], 3_008_005, [
+        (1_990_868, "pause", "controller-0"), (234_386_503, "crash", "broker-0"), (234_396_503, "restart", "broker-0"),
+        (2_003_625_272, "delay_link", "controller-2->controller-1", {"ms": 1990.0}),
+        (3_688_355_939, "delay_link", "controller-2->controller-1", {"ms": 0.0}), (4_001_650_589, "resume", "controller-0"),
+        (5_382_512_692, "crash", "controller-1"), (5_382_522_692, "restart", "controller-1"),
+        (16_414_066_998, "pause", "controller-0")]) == []
+
+
+def test_an_epoch_without_records_does_not_make_a_follower_truncate_committed_ones():
+    """Broker 1 learns late that it led epoch 2, then fetches a record of epoch 1, and leads again."""
+    assert violations(quick_failovers(), 5_610_071, [
+        (13_490_202, "pause", "broker-1"), (185_139_414, "pause", "controller-1"),
+        (721_792_537, "delay_link", "broker-0->controller-0", {"ms": 66.5}), (1_198_504_844, "resume", "broker-1"),
+        (1_356_118_511, "pause", "broker-1"), (2_629_227_137, "resume", "broker-1")]) == []
