@@ -18,6 +18,7 @@ class History:
     committed: partition -> every batch that the ISR has replicated, in order.
     acknowledged: partition -> (offset, batch name).
     leaders: (partition, epoch) -> its leader. controllers: epoch -> the quorum leader.
+    newest_epochs: partition -> the highest epoch in which a broker has led it.
     shrinks, expansions: counts of ISR changes. elections, unclean: counts of all and of unclean leader changes.
     lost: whether a new leader lacked acknowledged records.
     truncated: records that each broker has truncated since its last start. truncated_ever: the total for the run.
@@ -27,6 +28,7 @@ class History:
         self.committed: dict[str, list[Batch]] = {}
         self.acknowledged: dict[str, list[tuple[int, str]]] = {}
         self.leaders: dict[tuple[str, int], str] = {}
+        self.newest_epochs: dict[str, int] = {}
         self.controllers: dict[int, str] = {}
         self.marks: dict[str, dict[str, int]] = {}
         self.states: dict[str, Partition] = {}

@@ -114,6 +114,9 @@ def acknowledged_records_stay(world: World[Config]) -> Breach | None:
         if replica.leadership is None or (partition, epoch, "looked") in world.ghost:
             continue
         world.ghost[partition, epoch, "looked"] = True
+        if epoch < history.newest_epochs.get(partition, epoch):
+            continue  # it was deposed before it learned of its election, and need not have its successor's records
+        history.newest_epochs[partition] = epoch
         lost = _lacks(replica, history, partition)
         history.lost = history.lost or bool(lost)
         if lost and world.options.producers.acks == "all" and not may_lose(world, partition):

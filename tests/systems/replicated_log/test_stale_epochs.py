@@ -38,3 +38,9 @@ def test_an_epoch_without_records_does_not_make_a_follower_truncate_committed_on
         (13_490_202, "pause", "broker-1"), (185_139_414, "pause", "controller-1"),
         (721_792_537, "delay_link", "broker-0->controller-0", {"ms": 66.5}), (1_198_504_844, "resume", "broker-1"),
         (1_356_118_511, "pause", "broker-1"), (2_629_227_137, "resume", "broker-1")]) == []
+
+
+def test_a_leader_that_is_deposed_before_it_starts_need_not_have_its_successors_records():
+    assert violations(quick_failovers(), 5_610_157, [
+        (322_002_599, "pause", "broker-0"), (3_150_271_606, "resume", "broker-0"), (3_729_446_322, "pause", "broker-0"),
+        (4_120_683_253, "pause", "controller-2"), (4_800_000_000, "resume", "broker-0")]) == []
