@@ -63,6 +63,10 @@ class History:
                 self.states[name] = state
         return new
 
+    def is_deposed(self, leader: Replica) -> bool:
+        """Whether another broker has led the partition in a later epoch, even if that one is paused or down now."""
+        return leader.epoch < self.newest_epochs.get(leader.partition, leader.epoch)
+
     def forget_lost(self, replica: Replica) -> None:
         """Forget the records that a new leader lacks, after an election that is allowed to lose data."""
         partition = replica.partition

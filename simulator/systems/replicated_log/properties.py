@@ -32,8 +32,10 @@ def may_lose(world: World[Config], partition: str) -> bool:
 def one_leader_an_epoch(world: World[Config]) -> Breach | None:
     node, history = node_as(world, BrokerState), history_of(world)
     for partition, epoch in node.leads.items():
-        if (partition, epoch) not in history.leaders and may_lose(world, partition):
-            history.forget_lost(node.replicas[partition])
+        if (partition, epoch) not in history.leaders:
+            history.newest_epochs[partition] = max(epoch, history.newest_epochs.get(partition, epoch))
+            if may_lose(world, partition):
+                history.forget_lost(node.replicas[partition])
         other = history.leaders.setdefault((partition, epoch), node.id)
         if other != node.id:
             return Breach(N_("{a} and {b} both lead {partition} in epoch {epoch}."), a=other, b=node.id, partition=partition, epoch=epoch)
@@ -114,9 +116,8 @@ def acknowledged_records_stay(world: World[Config]) -> Breach | None:
         if replica.leadership is None or (partition, epoch, "looked") in world.ghost:
             continue
         world.ghost[partition, epoch, "looked"] = True
-        if epoch < history.newest_epochs.get(partition, epoch):
-            continue  # it was deposed before it learned of its election, and need not have its successor's records
-        history.newest_epochs[partition] = epoch
+        if history.is_deposed(replica):
+            continue  # it has learned of its election too late, and need not have its successor's records
         lost = _lacks(replica, history, partition)
         history.lost = history.lost or bool(lost)
         if lost and world.options.producers.acks == "all" and not may_lose(world, partition):
@@ -162,7 +163,8 @@ def transactions_end(world: World[Config]) -> Breach | None:
             continue
         id = transactional_id(batch.writer)
         found = leader_replica(world, partition_for(TRANSACTIONS, id))
-        if found is None:
+        # A deposed leader that does not know it yet may append, but that record is never committed. A deposed coordinator is out of date.
+        if found is None or history_of(world).is_deposed(found) or history_of(world).is_deposed(replica):
             continue
         partition = found.partition
         loaded = [broker.coordinators.get(partition) for broker in world.of(BrokerState) if broker.replicas.get(partition) is found]
@@ -171,8 +173,7 @@ def transactions_end(world: World[Config]) -> Breach | None:
         if coordinator is None or known is None or id in coordinator.writing:
             continue
         unmarked = known.partitions if known.state == ONGOING else coordinator.pending_markers.get(id, ())
-        # A deposed leader that does not know it yet may append too, but that record is never committed.
-        if replica.partition not in unmarked and leader_replica(world, replica.partition) is replica:
+        if replica.partition not in unmarked:
             return Breach(N_("{node} appended {batch} to {partition} after its transaction had ended, leaving a hanging transaction."),
                           node=node.id, batch=batch_name(batch), partition=replica.partition)
     return None

@@ -44,3 +44,18 @@ def test_a_leader_that_is_deposed_before_it_starts_need_not_have_its_successors_
     assert violations(quick_failovers(), 5_610_157, [
         (322_002_599, "pause", "broker-0"), (3_150_271_606, "resume", "broker-0"), (3_729_446_322, "pause", "broker-0"),
         (4_120_683_253, "pause", "controller-2"), (4_800_000_000, "resume", "broker-0")]) == []
+
+
+def test_a_deposed_leader_may_append_to_an_ended_transaction_while_its_successor_is_paused():
+    assert violations(quick_failovers(), 6_091_070, [
+        (5_169_659, "delay_link", "broker-0->broker-1", {"ms": 68.2}),
+        (85_768_918, "partition", "", {"groups": "broker-0|controller-0,controller-1,controller-2,broker-1,broker-2"}),
+        (212_000_640, "delay_link", "controller-0->controller-2", {"ms": 15.4}), (407_976_743, "pause", "controller-1"),
+        (942_383_048, "delay_link", "broker-2->broker-1", {"ms": 22.5}), (1_039_176_768, "resume", "controller-1"),
+        (1_215_046_731, "mend", "broker-0->controller-0"), (1_215_046_731, "mend", "controller-0->broker-0"),
+        (1_215_046_731, "mend", "broker-0->broker-1"), (1_215_046_731, "mend", "broker-1->broker-0"),
+        (1_215_046_731, "mend", "broker-0->broker-2"), (1_215_046_731, "mend", "broker-2->broker-0"),
+        (1_215_046_731, "pause", "broker-1"), (1_344_493_581, "pause", "controller-0"), (1_432_334_971, "resume", "controller-0"),
+        (1_432_334_971, "partition", "", {"groups": "controller-1|controller-0,controller-2,broker-0,broker-1,broker-2"}),
+        (2_052_427_665, "resume", "broker-1"), (2_052_427_665, "pause", "broker-1"), (2_835_422_024, "resume", "broker-1"),
+        (3_202_736_840, "pause", "broker-2")]) == []
