@@ -1,6 +1,7 @@
 """Messages, under the names of the Kafka protocol.
 
 Brokers are identified by number, as in Kafka: 2 is the node broker-2.
+A transaction coordinator's response repeats the `correlation` ID of its request.
 """
 
 from typing import NamedTuple
@@ -240,6 +241,7 @@ class InitProducerId(NamedTuple):
     """A producer requests a producer ID, which brokers use to deduplicate its batches. id: its transactional ID, or None."""
 
     id: str | None
+    correlation: int = 0
 
 
 class InitProducerIdResponse(NamedTuple):
@@ -250,6 +252,7 @@ class InitProducerIdResponse(NamedTuple):
     producer: int
     epoch: int
     numbers: tuple[tuple[str, int], ...]
+    correlation: int = 0
 
 
 class AddPartitionsToTxn(NamedTuple):
@@ -258,12 +261,14 @@ class AddPartitionsToTxn(NamedTuple):
     id: str
     epoch: int
     partitions: tuple[str, ...]
+    correlation: int = 0
 
 
 class AddPartitionsToTxnResponse(NamedTuple):
     """Confirms that the partitions were added to the transaction, or returns an error."""
 
     error: str
+    correlation: int = 0
 
 
 class EndTxn(NamedTuple):
@@ -273,6 +278,7 @@ class EndTxn(NamedTuple):
     epoch: int
     commit: bool
     numbers: tuple[tuple[str, int], ...]
+    correlation: int = 0
 
 
 class EndTxnResponse(NamedTuple):
@@ -281,6 +287,7 @@ class EndTxnResponse(NamedTuple):
 
     error: str
     epoch: int
+    correlation: int = 0
 
 
 class WriteTxnMarkers(NamedTuple):

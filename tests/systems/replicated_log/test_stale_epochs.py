@@ -59,3 +59,11 @@ def test_a_deposed_leader_may_append_to_an_ended_transaction_while_its_successor
         (1_432_334_971, "partition", "", {"groups": "controller-1|controller-0,controller-2,broker-0,broker-1,broker-2"}),
         (2_052_427_665, "resume", "broker-1"), (2_052_427_665, "pause", "broker-1"), (2_835_422_024, "resume", "broker-1"),
         (3_202_736_840, "pause", "broker-2")]) == []
+
+
+def test_a_producer_ignores_a_coordinators_response_to_an_earlier_request():
+    """Broker 1 resumes, and confirms that a partition was added to a transaction that ended seconds ago."""
+    assert violations(quick_failovers(), 6_090_094, [
+        (45_991_281, "pause", "broker-1"), (485_974_040, "resume", "broker-1"), (486_498_409, "pause", "broker-0"),
+        (1_200_783_018, "resume", "broker-0"), (1_203_367_362, "pause", "broker-1"),
+        (2_195_070_779, "delay_link", "broker-0->broker-2", {"ms": 9.2}), (4_800_000_000, "resume", "broker-1")]) == []

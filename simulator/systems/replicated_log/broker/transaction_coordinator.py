@@ -105,22 +105,23 @@ def on_init_producer_id(broker: BrokerState, m: InitProducerId, src: str) -> Non
     txn = coordinator.transactions.get(m.id) if coordinator is not None and m.id is not None else None
     if m.id is None:
         broker.issued += 1
-        broker.send(src, InitProducerIdResponse("", broker.number * IDS_PER_BROKER + broker.issued, 0, ()))
+        broker.send(src, InitProducerIdResponse("", broker.number * IDS_PER_BROKER + broker.issued, 0, (), m.correlation))
         return
     if coordinator is None:
-        broker.send(src, InitProducerIdResponse(NOT_COORDINATOR, -1, -1, ()))
+        broker.send(src, InitProducerIdResponse(NOT_COORDINATOR, -1, -1, (), m.correlation))
         return
     if txn is not None and txn.state == ONGOING and m.id not in coordinator.writing:
         _decide(broker, coordinator, txn, commit=False, then=lambda _epoch: None)
     if m.id in coordinator.writing or (txn is not None and (txn.state in COMPLETE or txn.state == ONGOING)):
-        broker.send(src, InitProducerIdResponse(CONCURRENT, -1, -1, ()))
+        broker.send(src, InitProducerIdResponse(CONCURRENT, -1, -1, (), m.correlation))
         complete_fetches(broker)
         return
     if txn is None:
         broker.issued += 1
         txn = Transaction(m.id, broker.number * IDS_PER_BROKER + broker.issued, -1)
     new = txn._replace(epoch=txn.epoch + 1, state=EMPTY, partitions=())
-    _persist(broker, coordinator, new, lambda: broker.send(src, InitProducerIdResponse("", new.producer, new.epoch, new.numbers)))
+    response = InitProducerIdResponse("", new.producer, new.epoch, new.numbers, m.correlation)
+    _persist(broker, coordinator, new, lambda: broker.send(src, response))
     complete_fetches(broker)
 
 
@@ -139,13 +140,13 @@ def on_add_partitions_to_txn(broker: BrokerState, m: AddPartitionsToTxn, src: st
     coordinator = _coordinator(broker, m.id)
     error = _validate(coordinator, m.id, m.epoch)
     if error or coordinator is None:
-        broker.send(src, AddPartitionsToTxnResponse(error))
+        broker.send(src, AddPartitionsToTxnResponse(error, m.correlation))
         return
     txn = coordinator.transactions[m.id]
     begun = txn.state == ONGOING
     partitions = tuple(dict.fromkeys((*(txn.partitions if begun else ()), *m.partitions)))
     new = txn._replace(state=ONGOING, partitions=partitions, since_ns=txn.since_ns if begun else broker.cluster.now_ns)
-    _persist(broker, coordinator, new, lambda: broker.send(src, AddPartitionsToTxnResponse("")))
+    _persist(broker, coordinator, new, lambda: broker.send(src, AddPartitionsToTxnResponse("", m.correlation)))
     complete_fetches(broker)
 
 
@@ -154,18 +155,18 @@ def on_end_txn(broker: BrokerState, m: EndTxn, src: str) -> None:
     coordinator = _coordinator(broker, m.id)
     error = _validate(coordinator, m.id, m.epoch)
     if coordinator is None or error == CONCURRENT:
-        broker.send(src, EndTxnResponse(error, -1))
+        broker.send(src, EndTxnResponse(error, -1, m.correlation))
         return
     txn = coordinator.transactions.get(m.id)
     decided = (PREPARE_COMMIT, COMPLETE[PREPARE_COMMIT]) if m.commit else (PREPARE_ABORT, COMPLETE[PREPARE_ABORT])
     if txn is not None and txn.epoch in (m.epoch, m.epoch + 1) and txn.state in decided:
-        broker.send(src, EndTxnResponse("", txn.epoch))
+        broker.send(src, EndTxnResponse("", txn.epoch, m.correlation))
         return
     if error or txn is None or txn.state != ONGOING:
-        broker.send(src, EndTxnResponse(error or FENCED, -1))
+        broker.send(src, EndTxnResponse(error or FENCED, -1, m.correlation))
         return
     final = txn._replace(numbers=m.numbers) if m.commit else txn
-    _decide(broker, coordinator, final, m.commit, lambda epoch: broker.send(src, EndTxnResponse("", epoch)))
+    _decide(broker, coordinator, final, m.commit, lambda epoch: broker.send(src, EndTxnResponse("", epoch, m.correlation)))
     complete_fetches(broker)
 
 

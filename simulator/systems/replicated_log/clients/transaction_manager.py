@@ -24,7 +24,7 @@ OPEN, ENDING = "open", "ending"
 
 def request_coordinator(producer: ProducerState, m: CoordinatorRequest) -> None:
     """Send a request to the coordinator. Only one is pending at a time, and it is retried until it succeeds."""
-    producer.pending_request = m
+    producer.pending_request = m._replace(correlation=producer.cluster.event)
     resend(producer)
 
 
@@ -39,9 +39,10 @@ def resend(producer: ProducerState) -> None:
     producer.send(f"broker-{leader}", producer.pending_request)
 
 
-def _succeeded(producer: ProducerState, error: str) -> bool:
-    """Handle the response to the pending request; return whether it has succeeded."""
-    if producer.standing == "fenced":
+def _succeeded(producer: ProducerState, m: InitProducerIdResponse | AddPartitionsToTxnResponse | EndTxnResponse) -> bool:
+    """Handle a response; return whether the pending request has succeeded. A late response to an earlier request is ignored."""
+    request, error = producer.pending_request, m.error
+    if producer.standing == "fenced" or request is None or m.correlation != request.correlation:
         return False
     if error == FENCED:
         fence(producer)
@@ -60,7 +61,7 @@ def on_init_producer_id_response(producer: ProducerState, m: InitProducerIdRespo
     if producer.transactional_id is None:
         if producer.producer_id is None:
             producer.producer_id = m.producer
-    elif isinstance(producer.pending_request, InitProducerId) and _succeeded(producer, m.error):
+    elif isinstance(producer.pending_request, InitProducerId) and _succeeded(producer, m):
         producer.producer_id, producer.epoch = m.producer, m.epoch
         producer.numbers, producer.committed = dict(m.numbers), dict(m.numbers)
         producer.standing = "writing"
@@ -77,7 +78,7 @@ def add_partitions(producer: ProducerState, partitions: dict[str, None]) -> None
 def on_add_partitions_to_txn_response(producer: ProducerState, m: AddPartitionsToTxnResponse, src: str) -> None:
     """Release the batches that were waiting for these partitions."""
     request = producer.pending_request
-    if isinstance(request, AddPartitionsToTxn) and _succeeded(producer, m.error):
+    if isinstance(request, AddPartitionsToTxn) and _succeeded(producer, m):
         producer.txn_partitions |= dict.fromkeys(request.partitions)
     producer.send_ready()
 
@@ -109,7 +110,7 @@ def end(producer: ProducerState) -> None:
 def on_end_txn_response(producer: ProducerState, m: EndTxnResponse, src: str) -> None:
     """Complete the transaction's batches. Aborted records are written again in the next transaction."""
     request = producer.pending_request
-    if not isinstance(request, EndTxn) or not _succeeded(producer, m.error):
+    if not isinstance(request, EndTxn) or not _succeeded(producer, m):
         return
     if m.epoch != producer.epoch:
         producer.epoch, producer.sequences = m.epoch, {}
