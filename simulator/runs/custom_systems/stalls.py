@@ -66,13 +66,13 @@ class _Watch:
                 if was_recorded:
                     self._file.unlink()
 
-    def _report(self, sample: Sample, stalled_s: float, is_one_call: bool) -> None:
+    def _report(self, sample: Sample, stalled_s: float, is_same_call: bool) -> None:
         if stalled_s >= RECORD_AFTER_S and not self._is_recorded:
             self._is_recorded = True
             self._file.write_text(str(sample), encoding="utf-8")
         if stalled_s >= WARN_AFTER_S:
             (self.findings / "warned").touch(exist_ok=False)  # raises in all processes but the first
-            what, advice = (("A call has not returned", "Check for an infinite loop") if is_one_call else
+            what, advice = (("A call has not returned", "Check for an infinite loop") if is_same_call else
                             ("Simulated time has not advanced", "Check for a timer or message that repeats with no delay"))
             warning = f"Warning: {what} for {WARN_AFTER_S:g} s of CPU time. {advice}; Ctrl-C stops the command.\n  {sample}\n"
             os.write(2, ("\n" * os.isatty(2) + warning).encode())  # the interrupted code may be inside sys.stderr
@@ -128,5 +128,5 @@ def _first_argument(frame: FrameType) -> object:
     return frame.f_locals.get(frame.f_code.co_varnames[0]) if frame.f_code.co_argcount else None
 
 
-def _is_same_instant(one: Sample, other: Sample) -> bool:
-    return (one.cluster is other.cluster and one.now_ns == other.now_ns) if one.cluster else one.call is other.call
+def _is_same_instant(earlier: Sample, later: Sample) -> bool:
+    return (earlier.cluster is later.cluster and earlier.now_ns == later.now_ns) if earlier.cluster else earlier.call is later.call
