@@ -16,7 +16,7 @@ from tests.tools.modules_js import breaches
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"
 FLOORS = ("terminal", "python_api", "web", "runs", "importers", "scenarios", "systems", "judges", "parts", "engine")
-PURE = ("engine", "parts", "judges", "systems")
+PURE = ("engine", "parts", "judges", "systems", "maelstrom")
 
 
 def lint(root: Path) -> subprocess.CompletedProcess:

@@ -1,0 +1,99 @@
+"""What the clients need from a workload, and what its checker returns."""
+
+from collections.abc import Generator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import ClassVar, Literal, TypeAlias
+
+from simulator.engine.chance import Stream
+from simulator.judges.consistency.verdict import Verdict
+from simulator.maelstrom.config import Config
+from simulator.maelstrom.values import Body, Json
+
+Outcome: TypeAlias = Literal["ok", "fail", "info"]
+Steps: TypeAlias = Generator[Body, Body, Json]
+"""Yields request bodies without `msg_id`, receives the replies, and returns the result. It only sees replies of type `<request>_ok`."""
+
+
+class MalformedReplyError(Exception):
+    """Raised by `Steps`: the reply's `field` is missing or is not `wanted`, such as N_("a list of integers")."""
+
+    def __init__(self, field: str, wanted: str) -> None:
+        super().__init__(field, wanted)
+        self.field, self.wanted = field, wanted
+
+
+@dataclass(slots=True)
+class Call:
+    """An operation that a client is about to invoke. `f`, `key` and `value` go into the history.
+
+    read_only: after a timeout or an indefinite error it has failed, instead of being indeterminate.
+    """
+
+    f: str
+    key: str | None
+    value: Json
+    steps: Steps
+    read_only: bool = False
+
+
+@dataclass(slots=True)
+class Record:
+    """An operation of the history, with exact values. `outcome` is None while it is open. `error` is the code, 0 after a timeout."""
+
+    id: int
+    client: str
+    node: str
+    f: str
+    key: str | None
+    value: Json
+    invoked_ns: int
+    final: bool = False
+    completed_ns: int | None = None
+    outcome: Outcome | None = None
+    result: Json = None
+    error: int | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Checked:
+    """The checker's result. The run is valid if every verdict is "yes".
+
+    titles: for each verdict's `model`, marked with N_. figures: JSON of a bounded size for `--json`.
+    """
+
+    verdicts: Sequence[Verdict]
+    titles: Mapping[str, str]
+    figures: Mapping[str, Json] = field(default_factory=dict)
+
+
+class Workload:
+    """Generates the operations of one test, and checks their history. Clients are numbered from 0."""
+
+    invariant: ClassVar[str]
+    """One sentence that says what is checked, marked with N_."""
+    final_reads: ClassVar[bool] = False
+    """Whether each client invokes `final_call` after the faults have ended and the recovery time has passed."""
+    may_never_succeed: ClassVar[tuple[str, ...]] = ()
+    """Every other `f` must succeed at least once for the run to be valid."""
+
+    def __init__(self, config: Config, random: Stream) -> None:
+        self.config, self.random = config, random
+
+    def setup_request(self) -> Body | None:
+        """What every node receives after `init`."""
+        return None
+
+    def call(self, client: int) -> Call:
+        """The next operation of an idle client."""
+        raise NotImplementedError
+
+    def final_call(self, client: int) -> Call:
+        """The client's final read."""
+        raise NotImplementedError
+
+    def ended(self, client: int, record: Record) -> None:
+        """Called when an operation has its outcome, before it is written to the trace."""
+
+    def check(self, history: Sequence[Record]) -> Checked:
+        """Check the history, in which `id` is the index. Operations that are still open are indeterminate."""
+        raise NotImplementedError
