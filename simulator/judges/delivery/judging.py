@@ -76,11 +76,15 @@ class Violation(NamedTuple):
     template: str = ""
 
 
-def judge(history: History, guarantees: Sequence[str] = GUARANTEES) -> list[Verdict]:
-    """A Verdict for each of `guarantees`, with the number of unseen records in `more`."""
+def judge(history: History, guarantees: Sequence[str] = GUARANTEES, tolerated: Callable[[Violation], bool] | None = None) -> list[Verdict]:
+    """A Verdict for each of `guarantees`, with the number of unseen records in `more`.
+
+    tolerated: selects violations of at_most_once, in_order and one_log that do not count.
+    """
     found = partitions(history)
     missing = unread(found)
-    violations = {guarantee: [(partition.name, violation) for partition in found for violation in search(partition)]
+    violations = {guarantee: [(partition.name, violation) for partition in found for violation in search(partition)
+                              if tolerated is None or not tolerated(violation)]
                   for guarantee, search in SEARCHES.items()}
     violations["one_log"] += _circular(found)
     violations["at_least_once"] = [(record.partition, _lost(record, record.passed)) for record in missing if record.passed is not None]

@@ -18,11 +18,12 @@ CYCLE_STEPS = 300_000
 class Explanation:
     """Collects the anomalies found so far in `anomalies`."""
 
-    def __init__(self, dependencies: Dependencies):
+    def __init__(self, dependencies: Dependencies, anti_dependencies: bool = True):
         self.dependencies, self.observed = dependencies, dependencies.observed
         self.anomalies = [*self.observed.anomalies, *self._lost_updates()]
         self._find(DIRTY, dependencies.edges)
-        self._find(SKEWED, self._updating())
+        if anti_dependencies:
+            self._find(SKEWED, self._updating())
 
     def add(self, shapes: Sequence[Shape], found: Ordered, weaker: Sequence[int], more: Sequence[Edge] = (), size: int = 0) -> None:
         """Find a cycle that exists under every version order, after the search in `found` has failed.

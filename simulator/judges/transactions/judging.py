@@ -53,15 +53,21 @@ class CheckResult:
     counts: dict[str, int]
 
 
-def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS) -> CheckResult:
-    """A Verdict for each of `models`, and the anomalies. IDs are those of the history's operations."""
+def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS, as_elle: bool = False) -> CheckResult:
+    """A Verdict for each of `models`, and the anomalies. IDs are those of the history's operations.
+
+    as_elle: below snapshot isolation a transaction need not see its own writes, and anomalies that `models` allow may be left out.
+    """
     listed, unsupported = transactions(history)
     if unsupported:
         return _unchecked(models, N_("These operation types cannot be checked: {kinds}."), {"kinds": ", ".join(unsupported[:5])})
     observed = observe(listed, history.initial)
     if observed.mixed:
         return _unchecked(models, N_("{key} cannot be checked, because it has both writes and appends."), {"key": observed.mixed[0]})
-    return _Checker(observed, steps, history.initial).check(models)
+    if as_elle:
+        observed.unseen.clear()
+    weak = as_elle and observed.repeated is None and all(model in (READ_COMMITTED, READ_UNCOMMITTED) for model in models)
+    return _Checker(observed, steps, history.initial, weak).check(models)
 
 
 def _unchecked(models: Sequence[str], template: str, values: dict[str, object]) -> CheckResult:
@@ -71,18 +77,20 @@ def _unchecked(models: Sequence[str], template: str, values: dict[str, object]) 
 class _Checker:
     """The state of one check.
 
+    weak: only read committed and read uncommitted are decided, which needs no search.
     answers: yes, no or unknown for each model.
     orders: for each model, transaction indices in an order that satisfies it.
     replayed: the orders found by replaying all transactions, which does not require unique values.
     """
 
-    def __init__(self, observed: Observed, steps: int, initial: object):
+    def __init__(self, observed: Observed, steps: int, initial: object, weak: bool = False):
         self.observed = observed
+        self.weak = weak
         self.steps = steps
         self.initial = initial
         self.taken = 0
         self.dependencies = Dependencies(observed)
-        self.explanation = Explanation(self.dependencies)
+        self.explanation = Explanation(self.dependencies, anti_dependencies=not weak)
         self.answers: dict[str, str] = {}
         self.orders: dict[str, tuple[int, ...]] = {}
         self.replayed: dict[str, tuple[int, ...]] = {}
@@ -91,7 +99,10 @@ class _Checker:
         """See judge."""
         for anomaly in self.explanation.anomalies:
             self.answers |= dict.fromkeys(VIOLATED_LEVELS[anomaly.name], NO)
-        self._search()
+        if self.weak:
+            self.answers = {READ_COMMITTED: YES, READ_UNCOMMITTED: YES} | self.answers
+        else:
+            self._search()
         if self.observed.repeated is not None:
             self._replay()
         ranks = {name: rank for rank, name in enumerate(VIOLATED_LEVELS)}

@@ -1,0 +1,142 @@
+"""The kafka workload: clients send records to logs, poll them and commit their offsets."""
+
+from collections import Counter
+from collections.abc import Generator, Sequence
+from typing import TypeAlias, cast
+
+from simulator.engine.chance import Stream
+from simulator.engine.words import N_
+from simulator.maelstrom.config import Config
+from simulator.maelstrom.values import Body, Json
+from simulator.maelstrom.workloads import INVARIANTS
+from simulator.maelstrom.workloads.base import Call, Checked, MalformedReplyError, Record, Steps, Workload
+from simulator.maelstrom.workloads.kafka_checker import check_log
+from simulator.maelstrom.workloads.key_pool import KeyPool
+from simulator.maelstrom.workloads.replies import entries, integer
+
+Messages: TypeAlias = "dict[str, list[list[Json]]]"
+"""By key, pairs of offset and message."""
+
+ASSIGN_EVERY = 64
+CRASH_INTERVAL_S = 30
+MAX_CRASH_PROBABILITY = 0.1
+KEYS_PER_FINAL_POLL = 16
+MAX_IDLE_POLLS = 3
+MESSAGES = N_("an object that maps each key to a list of [offset, message] pairs with integer offsets")
+OFFSETS = N_("an object that maps each key to an integer offset")
+
+
+class Kafka(Workload):
+    """A client polls the keys of its last `assign`, and commits the offsets that it has read.
+
+    As in Maelstrom, `assign` requests the committed offsets, but a newly assigned key is read from offset 0. A consumer crashes about every
+    30 s, which the history shows as an `assign` after which it reads from offset 0 again.
+    """
+
+    invariant = INVARIANTS["kafka"]
+    final_reads = True
+
+    def __init__(self, config: Config, random: Stream) -> None:
+        super().__init__(config, random)
+        self._pool = KeyPool(config, random)
+        self._positions: list[dict[str, int]] = [{} for _ in range(config.clients)]
+        self._sends: Counter[str] = Counter()
+        self._highest: dict[str, int] = {}
+        self._unread: dict[str, dict[int, None]] = {}
+        """By key, the acknowledged offsets that no poll has returned."""
+        self._read: set[tuple[str, int]] = set()
+
+    def call(self, client: int) -> Call:
+        """See Workload."""
+        crash_probability = min(MAX_CRASH_PROBABILITY, self.config.clients / (CRASH_INTERVAL_S * (self.config.rate_per_s or 1)))
+        crashed = self.random.uniform() < crash_probability
+        if crashed or not self.random.below(ASSIGN_EVERY):
+            keys = list(dict.fromkeys([*(() if self.random.below(3) else self._unread), str(self._pool.key())]))
+            return Call("assign", None, [*keys], self._assign(client, keys, crashed), read_only=True)
+        if self.random.below(2):
+            return Call("poll", None, [["poll"]], self._poll(client))
+        number, message = self._pool.write()
+        self._sends[str(number)] += 1
+        return Call("send", str(number), message, _send(str(number), message))
+
+    def final_call(self, client: int) -> Call:
+        """One operation that polls the client's share of the keys, and every key with unread records, up to the last offset."""
+        keys = [key for index, key in enumerate(self._highest) if key in self._unread or index % self.config.clients == client]
+        return Call("poll", None, [["poll"]], self._catch_up(client, keys))
+
+    def ended(self, client: int, record: Record) -> None:
+        """Keep track of the records that remain to be read."""
+        if record.outcome != "ok":
+            return
+        if record.f == "send":
+            key, offset = cast(str, record.key), cast(int, record.result)
+            self._highest[key] = max(offset, self._highest.get(key, offset))
+            if (key, offset) not in self._read:
+                self._unread.setdefault(key, {})[offset] = None
+        elif record.f == "poll":
+            for key, pairs in cast("list[list[Messages]]", record.result)[0][1].items():
+                unread = self._unread.get(key, {})
+                for pair in pairs:
+                    self._read.add((key, cast(int, pair[0])))
+                    unread.pop(cast(int, pair[0]), None)
+                if not unread:
+                    self._unread.pop(key, None)
+
+    def check(self, history: Sequence[Record]) -> Checked:
+        """See Workload."""
+        return check_log(history)
+
+    def _assign(self, client: int, keys: list[str], crashed: bool) -> Steps:
+        committed = entries((yield {"type": "list_committed_offsets", "keys": [*keys]}), "offsets", OFFSETS)
+        if any(type(offset) is not int for offset in committed.values()):
+            raise MalformedReplyError("offsets", OFFSETS)
+        self._positions[client] = {key: 0 if crashed else self._positions[client].get(key, 0) for key in keys}
+        return None
+
+    def _poll(self, client: int) -> Steps:
+        positions = self._positions[client]
+        messages = yield from _fetch(positions)
+        last = _last_offsets(messages)
+        if last:
+            yield {"type": "commit_offsets", "offsets": {**last}}
+        # Only now, because the records of a poll whose commit fails are not in the history, and would appear to be skipped.
+        positions |= {key: max(offset + 1, positions.get(key, 0)) for key, offset in last.items()}
+        return [["poll", cast(Json, messages)]]
+
+    def _catch_up(self, client: int, keys: list[str]) -> Steps:
+        """Poll a few keys at a time, so that no single request can take long. Returns all records as if from one poll."""
+        found: Messages = {}
+        for start in range(0, len(keys) or 1, KEYS_PER_FINAL_POLL):
+            positions = {key: self._positions[client].get(key, 0) for key in keys[start:start + KEYS_PER_FINAL_POLL]}
+            idle = 0
+            for _ in range(sum(self._sends[key] for key in positions) + MAX_IDLE_POLLS):
+                messages = {key: pairs for key, pairs in (yield from _fetch(positions)).items() if key in positions}
+                for key, pairs in messages.items():
+                    found.setdefault(key, []).extend(pairs)
+                advanced = {key: offset + 1 for key, offset in _last_offsets(messages).items() if offset >= positions[key]}
+                positions = {key: offset for key, offset in (positions | advanced).items() if offset <= self._highest[key]}
+                idle += not advanced
+                if not positions or idle == MAX_IDLE_POLLS:
+                    break
+        return [["poll", cast(Json, found)]]
+
+
+def _send(key: str, message: int) -> Steps:
+    return integer((yield {"type": "send", "key": key, "msg": message}), "offset")
+
+
+def _fetch(positions: dict[str, int]) -> Generator[Body, Body, Messages]:
+    """One poll request. Keys without records are left out of the result."""
+    messages = entries((yield {"type": "poll", "offsets": {**positions}}), "msgs", MESSAGES)
+    for pairs in messages.values():
+        if pairs is not None and not (isinstance(pairs, list) and all(map(_is_pair, pairs))):
+            raise MalformedReplyError("msgs", MESSAGES)
+    return cast(Messages, {key: pairs for key, pairs in messages.items() if pairs})
+
+
+def _is_pair(pair: Json) -> bool:
+    return isinstance(pair, list) and len(pair) == 2 and type(pair[0]) is int
+
+
+def _last_offsets(messages: Messages) -> dict[str, int]:
+    return {key: max(cast(int, pair[0]) for pair in pairs) for key, pairs in messages.items()}

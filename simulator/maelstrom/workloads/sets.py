@@ -1,0 +1,125 @@
+"""The broadcast and g-set workloads: clients add distinct integers to an eventually consistent set, and read all of it."""
+
+from collections.abc import Sequence
+from typing import ClassVar, cast
+
+from simulator.engine.chance import Stream
+from simulator.engine.words import N_
+from simulator.judges.consistency.history import Operation
+from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
+from simulator.maelstrom.config import Config
+from simulator.maelstrom.values import Body, Json, excerpt, identity
+from simulator.maelstrom.workloads import INVARIANTS
+from simulator.maelstrom.workloads.base import Call, Checked, Record, Steps, Workload
+from simulator.maelstrom.workloads.histories import extended, history_of
+from simulator.maelstrom.workloads.replies import acknowledged, items
+from simulator.maelstrom.workloads.set_full import Analysis, Timeline, analyse, integers_in, quantiles
+from simulator.maelstrom.workloads.topologies import neighbours
+
+MODEL = "set_full"
+MAX_EXAMPLES = 16
+
+
+class GSet(Workload):
+    """Half of the operations are adds.
+
+    Jepsen's checker decides by the one read that was invoked last, so it overlooks an element that only other nodes lack. Here every final
+    read must be complete. An element that a read lists twice is reported but, as in Maelstrom, not rejected.
+    """
+
+    invariant = INVARIANTS["g-set"]
+    final_reads = True
+    add_type: ClassVar[str] = "add"
+    add_field: ClassVar[str] = "element"
+    read_field: ClassVar[str] = "value"
+
+    def __init__(self, config: Config, random: Stream) -> None:
+        super().__init__(config, random)
+        self._elements: list[int] = []
+
+    def call(self, client: int) -> Call:
+        """See Workload."""
+        if self.random.below(2):
+            return self.final_call(client)
+        element = len(self._elements)
+        self._elements.append(element)
+        return Call(self.add_type, None, element, acknowledged({"type": self.add_type, self.add_field: element}))
+
+    def final_call(self, client: int) -> Call:
+        """See Workload."""
+        return Call("read", None, None, self._read(), read_only=True)
+
+    def check(self, history: Sequence[Record]) -> Checked:
+        """See Workload."""
+        analysis = analyse(history_of(history).operations)
+        timelines = analysis.timelines
+        latencies_ms = [timeline.stable_latency_ms for timeline in timelines.values() if timeline.stable]
+        lost = [element for element, timeline in timelines.items() if timeline.lost]
+        missing = _missing_from_final_reads(analysis, history)
+        for element in lost:
+            missing.setdefault(element, cast(Operation, timelines[element].last_absent))
+        figures: dict[str, Json] = {
+            "attempted": len(timelines), "stable": len(latencies_ms), "lost": len(lost),
+            "never_read": len(timelines) - len(latencies_ms) - len(lost), "stale": sum(latency_ms > 0 for latency_ms in latencies_ms),
+            "missing": len(missing), "missing_examples": [*sorted(missing)[:MAX_EXAMPLES]],
+            "reads_with_duplicates": analysis.reads_with_duplicates, "stable_latency_ms": quantiles(latencies_ms)}
+        return Checked([_verdict(analysis, missing, history)], {MODEL: N_("No lost elements")}, figures)
+
+    def _read(self) -> Steps:
+        elements = items((yield {"type": "read"}), self.read_field, N_("a list"))
+        integers = integers_in(elements)
+        if len(integers) < len(elements):
+            return sorted(elements, key=identity)
+        ordered = sorted(integers)
+        if ordered and ordered[0] >= 0 and ordered[-1] < len(self._elements):
+            ordered = list(map(self._elements.__getitem__, ordered))  # reads share their integers, which saves four fifths of the memory
+        return cast(Json, ordered)
+
+
+class Broadcast(GSet):
+    """A set whose nodes are told their neighbours."""
+
+    invariant = INVARIANTS["broadcast"]
+    add_type, add_field, read_field = "broadcast", "message", "messages"
+
+    def setup_request(self) -> Body:
+        """See Workload."""
+        return {"type": "topology", "topology": cast(Json, neighbours(self.config.topology, self.config.nodes))}
+
+
+def _missing_from_final_reads(analysis: Analysis, history: Sequence[Record]) -> dict[int, Operation]:
+    """The elements that a final read misses although they were known when it began, each with such a read."""
+    added = frozenset(analysis.timelines)
+    return {element: read for read, integers in reversed(analysis.reads) if history[read.id].final
+            for element in sorted(added.difference(integers)) if analysis.timelines[element].known_before(read)}
+
+
+def _verdict(analysis: Analysis, missing: dict[int, Operation], history: Sequence[Record]) -> Verdict:
+    if analysis.unexpected is not None:
+        read, unexpected = analysis.unexpected
+        template = (N_("A read on {node} returned {element}, which no client had added.") if type(unexpected) is int
+                    else N_("A read on {node} returned {element}, which no client had added. Clients add only integers."))
+        return Verdict(MODEL, NO, template, {"node": history[read.id].node, "element": excerpt(unexpected)}, conflict=(read.id,))
+    if missing:
+        element = min(missing)
+        return _loss(analysis.timelines[element], missing[element], len(missing), history)
+    stable = sum(timeline.stable for timeline in analysis.timelines.values())
+    if not stable:
+        return Verdict(MODEL, UNKNOWN, N_("Undecided: no element was both added and read."))
+    verdict = Verdict(MODEL, YES, N_("No element was lost. Elements added and read: {count:,}."), {"count": stable})
+    if analysis.reads_with_duplicates:
+        return extended(verdict, N_("{sentence} Reads that listed an element twice, which is tolerated: {count:,}."),
+                        count=analysis.reads_with_duplicates)
+    return verdict
+
+
+def _loss(timeline: Timeline, read: Operation, count: int, history: Sequence[Record]) -> Verdict:
+    assert timeline.known is not None, "only a known element can be missing"
+    add = timeline.add
+    if add.outcome == "ok" and add.ends is not None and add.ends < read.begins:
+        proof, template = add, N_("{source} acknowledged {element}, but the last read on {node} misses it. Missing elements: {count:,}.")
+    else:
+        proof = timeline.known
+        template = N_("A read on {source} returned {element}, but the last read on {node} misses it. Missing elements: {count:,}.")
+    values = {"source": history[proof.id].node, "element": add.value, "node": history[read.id].node, "count": count}
+    return Verdict(MODEL, NO, template, values, conflict=(proof.id, read.id))
