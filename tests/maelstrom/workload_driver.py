@@ -8,7 +8,7 @@ from simulator.engine.chance import Stream
 from simulator.engine.clock import MS
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.workloads import workload_class
-from simulator.maelstrom.workloads.base import Record
+from simulator.maelstrom.workloads.base import MalformedReplyError, Record
 
 INDEFINITE = (0, 13)
 
@@ -45,6 +45,9 @@ def _phase(load, handle, history, count, rng, timeouts, now, final, pause_ms):
                     request = call.steps.send(reply)
                 except StopIteration as end:
                     record.outcome, record.result = "ok", end.value
+                    break
+                except MalformedReplyError:
+                    record.outcome = "fail" if call.read_only else "info"
                     break
                 yield MS
                 lost = timeouts and rng.random() < timeouts

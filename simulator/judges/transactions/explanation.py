@@ -45,6 +45,13 @@ class Explanation:
                  for pair in pairwise(sorted(versions.unordered, key=ranks.__getitem__))]
         self._find(shapes, [*self.dependencies.edges, *more], size, pairs)
 
+    def infer(self, shapes: Sequence[Shape], more: Sequence[Edge] = (), size: int = 0) -> bool:
+        """Look for a cycle without a search, as Elle does: a transaction that read a version and wrote the key wrote a later version."""
+        writes = self.dependencies.writes
+        pairs = [(writer, reader) for versions in self.observed.versions.values() for writer, readers in versions.readers.items()
+                 for reader in readers if writer != reader and all(versions.key in writes.get(index, ()) for index in (writer, reader))]
+        return self._find(shapes, [*self.dependencies.edges, *more], size, pairs)
+
     def _updating(self) -> list[Edge]:
         """The certain edges, ordering a transaction that read and replaced a version before the key's other writers.
 

@@ -56,7 +56,8 @@ class CheckResult:
 def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS, as_elle: bool = False) -> CheckResult:
     """A Verdict for each of `models`, and the anomalies. IDs are those of the history's operations.
 
-    as_elle: below snapshot isolation a transaction need not see its own writes, and anomalies that `models` allow may be left out.
+    as_elle: below snapshot isolation a transaction need not see its own writes, anomalies that `models` allow may be left out, and Elle's
+    inference takes over from a search that runs out of steps.
     """
     listed, unsupported = transactions(history)
     if unsupported:
@@ -67,7 +68,7 @@ def judge(history: History, models: Sequence[str] = MODELS, steps: int = STEPS, 
     if as_elle:
         observed.unseen.clear()
     weak = as_elle and observed.repeated is None and all(model in (READ_COMMITTED, READ_UNCOMMITTED) for model in models)
-    return _Checker(observed, steps, history.initial, weak).check(models)
+    return _Checker(observed, steps, history.initial, weak).check(models, as_elle)
 
 
 def _unchecked(models: Sequence[str], template: str, values: dict[str, object]) -> CheckResult:
@@ -95,14 +96,17 @@ class _Checker:
         self.orders: dict[str, tuple[int, ...]] = {}
         self.replayed: dict[str, tuple[int, ...]] = {}
 
-    def check(self, models: Sequence[str]) -> CheckResult:
+    def check(self, models: Sequence[str], infer: bool = False) -> CheckResult:
         """See judge."""
-        for anomaly in self.explanation.anomalies:
-            self.answers |= dict.fromkeys(VIOLATED_LEVELS[anomaly.name], NO)
+        self._reject_violated()
         if self.weak:
             self.answers = {READ_COMMITTED: YES, READ_UNCOMMITTED: YES} | self.answers
         else:
             self._search()
+        if infer and any(self.answers[model] == UNKNOWN for model in models):
+            if not self.explanation.infer(SKEWED):
+                self.explanation.infer(REAL_TIME, *self.dependencies.real_time())
+            self._reject_violated()
         if self.observed.repeated is not None:
             self._replay()
         ranks = {name: rank for rank, name in enumerate(VIOLATED_LEVELS)}
@@ -111,6 +115,10 @@ class _Checker:
         anomalies = [_with_ids(found, ids) for found in self.explanation.anomalies]
         return CheckResult([self._verdict(model, anomalies, ids) for model in MODELS if model in models], anomalies,
                            dict(self.observed.counts))
+
+    def _reject_violated(self) -> None:
+        for anomaly in self.explanation.anomalies:
+            self.answers |= dict.fromkeys(VIOLATED_LEVELS[anomaly.name], NO)
 
     def _search(self) -> None:
         """Search for orders, strictest model first. An order that is found also satisfies the weaker models."""

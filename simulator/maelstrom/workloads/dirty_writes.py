@@ -26,7 +26,10 @@ def write_cycle(history: History) -> Verdict | None:
     listed, _unsupported = transactions(history)
     writers = {(step.key, cast(int, step.value)): index for index, transaction in enumerate(listed) if transaction.outcome != "fail"
                for step in transaction.steps if step.f != READ}
-    values = {edge: (earlier, later) for index in range(len(listed)) for edge, earlier, later in _overwrites(listed, index, writers)}
+    values: dict[Edge, tuple[int, int]] = {}
+    for index in range(len(listed)):
+        for edge, earlier, later in _overwrites(listed, index, writers):
+            values.setdefault(edge, (earlier, later))
     cycle = Graph(values, len(listed), listed).smallest(DIRTY[0], Budget(CYCLE_STEPS))
     if cycle is None:
         return None

@@ -57,7 +57,9 @@ def with_operations(verdict: Verdict, records: Sequence[Record], notation: Calla
         return verdict
     listed = [notation(records[number]) for number in sorted(verdict.conflict)[-MAX_LISTED:]]
     omitted = ["…"] if len(verdict.conflict) > MAX_LISTED else []
-    return extended(verdict, N_("{sentence} Operations: {operations}."), operations="; ".join([*omitted, *listed]))
+    # The sentence about a key begins with its name, which here is a bare number.
+    template = N_("{sentence} Operations: {operations}.") if verdict.key is None else N_("Key {sentence} Operations: {operations}.")
+    return extended(verdict, template, operations="; ".join([*omitted, *listed]))
 
 
 def call_notation(record: Record) -> str:

@@ -21,7 +21,7 @@ ASSIGN_EVERY = 64
 CRASH_INTERVAL_S = 30
 MAX_CRASH_PROBABILITY = 0.1
 KEYS_PER_FINAL_POLL = 16
-MAX_IDLE_POLLS = 3
+MAX_IDLE_POLLS = 2
 MESSAGES = N_("an object that maps each key to a list of [offset, message] pairs with integer offsets")
 OFFSETS = N_("an object that maps each key to an integer offset")
 
@@ -60,9 +60,15 @@ class Kafka(Workload):
         return Call("send", str(number), message, _send(str(number), message))
 
     def final_call(self, client: int) -> Call:
-        """One operation that polls the client's share of the keys, and every key with unread records, up to the last offset."""
-        keys = [key for index, key in enumerate(self._highest) if key in self._unread or index % self.config.clients == client]
-        return Call("poll", None, [["poll"]], self._catch_up(client, keys))
+        """One operation that polls all unread records, and a sample of the keys in full, up to the last acknowledged offset.
+
+        It continues from the client's position where it has one, because no `assign` precedes it in the history.
+        """
+        share = list(self._highest)[client::self.config.clients]
+        starts = {key: max(0, min(offsets)) for key, offsets in self._unread.items()}
+        starts |= dict.fromkeys(share[::1 + len(share) // KEYS_PER_FINAL_POLL], 0)
+        positions = [(key, self._positions[client].get(key, start)) for key, start in starts.items()]
+        return Call("poll", None, [["poll"]], self._catch_up(positions))
 
     def ended(self, client: int, record: Record) -> None:
         """Keep track of the records that remain to be read."""
@@ -103,11 +109,11 @@ class Kafka(Workload):
         positions |= {key: max(offset + 1, positions.get(key, 0)) for key, offset in last.items()}
         return [["poll", cast(Json, messages)]]
 
-    def _catch_up(self, client: int, keys: list[str]) -> Steps:
+    def _catch_up(self, starts: list[tuple[str, int]]) -> Steps:
         """Poll a few keys at a time, so that no single request can take long. Returns all records as if from one poll."""
         found: Messages = {}
-        for start in range(0, len(keys) or 1, KEYS_PER_FINAL_POLL):
-            positions = {key: self._positions[client].get(key, 0) for key in keys[start:start + KEYS_PER_FINAL_POLL]}
+        for first in range(0, len(starts) or 1, KEYS_PER_FINAL_POLL):
+            positions = dict(starts[first:first + KEYS_PER_FINAL_POLL])
             idle = 0
             for _ in range(sum(self._sends[key] for key in positions) + MAX_IDLE_POLLS):
                 messages = {key: pairs for key, pairs in (yield from _fetch(positions)).items() if key in positions}

@@ -48,18 +48,17 @@ def _is_tolerated(violation: judging.Violation) -> bool:
 def _unseen(history: History, records: Sequence[Record], count: int) -> Verdict:
     """The verdict on acknowledged records that were never read, although no later offset was either."""
     sends = [records[missing.sending.operation.id] for missing in unread(partitions(history))]
-    final = [record for record in records if record.final and record.outcome == "ok"]
-    decided = [(send, poll) for send in sends for poll in [next((poll for poll in final if poll.node == send.node), None)] if poll]
-    if not decided:
+    final_polls = {record.node: record for record in records if record.final and record.outcome == "ok"}
+    send = next((candidate for candidate in sends if candidate.node in final_polls), None)
+    if send is None:
         template = N_("Undecided: some acknowledged records were never read, but the final polls on their nodes did not succeed. Unread "
                       "records: {count:,}.")
         return Verdict("at_least_once", UNKNOWN, template, {"count": count}, more={"unseen": count})
-    send, poll = decided[0]
     template = N_("{key}: {node} acknowledged record {record} at offset {offset}, but no poll returned it, not even the final ones. Unread "
                   "records: {count:,}.")
     if cast(int, send.result) < 0:
         template = N_("{key}: {node} acknowledged record {record} at offset {offset}, where no poll finds it, because consumers start at "
                       "offset 0. Unread records: {count:,}.")
     values = {"key": send.key, "node": send.node, "record": excerpt(send.value), "offset": excerpt(send.result), "count": count}
-    return Verdict("at_least_once", NO, template, values, key=send.key, conflict=(send.id, poll.id),
+    return Verdict("at_least_once", NO, template, values, key=send.key, conflict=(send.id, final_polls[send.node].id),
                    more={"anomaly": "unseen", "unseen": count})

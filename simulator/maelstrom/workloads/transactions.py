@@ -11,41 +11,64 @@ from simulator.judges.consistency.verdict import NO, UNKNOWN, Verdict
 from simulator.judges.transactions import anomaly
 from simulator.judges.transactions.judging import STEPS, CheckResult, judge
 from simulator.maelstrom.config import Config
-from simulator.maelstrom.values import Json, excerpt
+from simulator.maelstrom.values import MAX_TEXT, Json, excerpt
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, MalformedReplyError, Record, Steps, Workload
 from simulator.maelstrom.workloads.consistency_models import TITLES, isolation_levels
 from simulator.maelstrom.workloads.dirty_writes import write_cycle
 from simulator.maelstrom.workloads.histories import extended, history_of, with_operations
 from simulator.maelstrom.workloads.key_pool import KeyPool
-from simulator.maelstrom.workloads.replies import items
 
+REPLIES = "txn_replies"
 STEPS_PER_TRANSACTION = 20
 SAME_OPERATIONS = N_("the request's micro-operations in the same order, unchanged except for the values of reads")
 LIST_READS = N_("a transaction in which each read returns a list, or null for a missing key")
 
 
 class Transactions(Workload):
-    """A transaction has from one to `max_txn_length` micro-operations, of which half are reads."""
+    """A transaction has from one to `max_txn_length` micro-operations, of which half are reads.
+
+    A reply that does not complete the requested transaction is a violation. Maelstrom checks whatever transaction the reply contains, so a
+    program passes there if it leaves out its reads or returns them as writes.
+    """
 
     write: ClassVar[str]
 
     def __init__(self, config: Config, random: Stream) -> None:
         super().__init__(config, random)
         self._pool = KeyPool(config, random)
+        self._mismatches: dict[int, tuple[str, str]] = {}
+        """By client, until its operation has ended: the reply's transaction, and what was expected instead."""
+        self._first_mismatch: Verdict | None = None
 
     def call(self, client: int) -> Call:
         """See Workload."""
         txn: list[list[Json]] = [[self.write, *self._pool.write()] if self.random.below(2) else ["r", self._pool.key(), None]
                                  for _ in range(1 + self.random.below(self.config.max_txn_length))]
-        return Call("txn", None, cast(Json, txn), self._execute(txn))
+        return Call("txn", None, cast(Json, txn), self._execute(client, txn))
+
+    def ended(self, client: int, record: Record) -> None:
+        """Remember the first reply that does not match its request."""
+        mismatch = self._mismatches.pop(client, None)
+        if mismatch is not None and self._first_mismatch is None:
+            values = {"node": record.node, "request": excerpt(record.value), "reply": mismatch[0],
+                      "wanted": {"template": mismatch[1], "values": {}}}
+            template = N_("{node} completed the transaction {request} as {reply}. The field txn of the reply must be {wanted}.")
+            self._first_mismatch = Verdict(REPLIES, NO, template, values, conflict=(record.id,))
 
     def check(self, history: Sequence[Record]) -> Checked:
         """See Workload."""
         levels = isolation_levels(self.config.consistency_models)
         titles = {level: TITLES[level] for level in levels}
+        verdicts, anomalies = self._isolation(history, levels)
+        if self._first_mismatch is not None:
+            verdicts, titles[REPLIES] = [self._first_mismatch, *verdicts], N_("Replies match requests")
+        return Checked(verdicts, titles, {"anomalies": [*anomalies]})
+
+    def _isolation(self, history: Sequence[Record], levels: Sequence[str]) -> tuple[list[Verdict], list[str]]:
+        """A verdict for each level, and the names of the anomalies that violate any of them."""
         if not any(record.outcome == "ok" for record in history):
-            return Checked([Verdict(level, UNKNOWN, N_("Undecided: no request succeeded.")) for level in levels], titles, {"anomalies": []})
+            return [Verdict(level, UNKNOWN, N_("Undecided: no request succeeded.")) for level in levels], []
         converted = history_of(history)
         result = judge(converted, levels, STEPS + STEPS_PER_TRANSACTION * len(history), as_elle=True)
         verdicts = [_named(verdict) for verdict in result.verdicts]
@@ -53,25 +76,23 @@ class Transactions(Workload):
             verdicts = [verdict if verdict.verdict == NO else replace(violation, model=verdict.model) for verdict in verdicts]
         names = [found.name for found in result.anomalies if any(level in anomaly.VIOLATED_LEVELS[found.name] for level in levels)]
         names += [verdict.more["anomaly"] for verdict in verdicts if "anomaly" in verdict.more]
-        return Checked([with_operations(verdict, history, _notation) for verdict in verdicts], titles,
-                       {"anomalies": [*dict.fromkeys(names)]})
+        return [with_operations(verdict, history, _notation) for verdict in verdicts], list(dict.fromkeys(names))
 
     def _violation_of_all_levels(self, history: History, result: CheckResult) -> Verdict | None:
         """A violation of read uncommitted that the general checker does not count as one."""
         raise NotImplementedError
 
-    def _execute(self, txn: list[list[Json]]) -> Steps:
-        completed = items((yield {"type": "txn", "txn": cast(Json, txn)}), "txn", SAME_OPERATIONS)
-        if len(completed) != len(txn):
-            raise MalformedReplyError("txn", SAME_OPERATIONS)
-        for (f, key, value), step in zip(txn, completed, strict=True):
-            if not isinstance(step, list) or len(step) != 3 or step[0] != f or not _is_integer(step[1], key):
-                raise MalformedReplyError("txn", SAME_OPERATIONS)
-            if f != "r" and not _is_integer(step[2], value):
-                raise MalformedReplyError("txn", SAME_OPERATIONS)
-            if f == "r" and self.write == "append" and step[2] is not None and not isinstance(step[2], list):
-                raise MalformedReplyError("txn", LIST_READS)
-        return completed
+    def _execute(self, client: int, txn: list[list[Json]]) -> Steps:
+        completed = (yield {"type": "txn", "txn": cast(Json, txn)}).get("txn")
+        if not isinstance(completed, list) or len(completed) != len(txn) or not all(map(_completes, txn, completed)):
+            wanted = SAME_OPERATIONS
+        elif self.write == "append" and not all(f != "r" or value is None or isinstance(value, list)
+                                                for f, _key, value in cast("list[list[Json]]", completed)):
+            wanted = LIST_READS
+        else:
+            return completed
+        self._mismatches[client] = excerpt(completed), wanted
+        raise MalformedReplyError("txn", wanted)
 
 
 class ListAppend(Transactions):
@@ -97,8 +118,11 @@ class RwRegister(Transactions):
         return write_cycle(history)
 
 
-def _is_integer(value: Json, expected: Json) -> bool:
-    return type(value) is int and value == expected
+def _completes(requested: list[Json], step: Json) -> bool:
+    """Whether a reply's micro-operation is the requested one. The types matter, because Python takes 1.0 and true for 1."""
+    if not isinstance(step, list) or len(step) != 3 or type(step[1]) is not int:
+        return False
+    return step[:2] == requested[:2] if requested[0] == "r" else step == requested and type(step[2]) is int
 
 
 def _named(verdict: Verdict) -> Verdict:
@@ -106,7 +130,8 @@ def _named(verdict: Verdict) -> Verdict:
     name = verdict.more.get("anomaly")
     if name is None:
         return verdict
-    values = {field: excerpt(value) if isinstance(value, str) and len(value) > 200 else value for field, value in verdict.values.items()}
+    values = {field: excerpt(value) if isinstance(value, str) and len(value) > MAX_TEXT else value
+              for field, value in verdict.values.items()}
     named = extended(replace(verdict, values=values), N_("Anomaly {name}: {sentence}"), name=name)
     if name == "thin-air-read" and values["value"] == "0":
         return extended(named, N_("{sentence} A key that was never written must read as null, not 0."))
