@@ -158,7 +158,7 @@ def mend_between(cluster, one: str, other: str) -> None:
 
 def _doing(cluster, spec: ActionSpec):
     """The function (cluster, target, **params) that does it."""
-    if spec.kind in _DOING:
+    if spec.kind in _DOING and spec.kind not in cluster.facts.performs:
         return _DOING[spec.kind]
     if spec.kind in cluster.facts.performs:
         done = cluster.facts.performs[spec.kind]

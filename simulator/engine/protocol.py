@@ -65,12 +65,15 @@ class Protocol:
         if facts.check_nodes:
             check_messages(self.cluster)
             check_watches(self.cluster)
-        kinds = [kind for kind in self._specs if kind not in facts.refuses]
-        self.nemesis = nemesis_for(config.nemesis, seed, cut.duration_ns, kinds, tuple(facts.points), self.cluster)
+        self.nemesis = self._nemesis(seed)
         self.recording = Recording(self.cluster, cut)
         self.recording.at_most = facts.sample or self.recording.at_most
         self.trace.settle = self.cluster.settle
         self.now_ns = 0
+
+    def _nemesis(self, seed: int):
+        kinds = [kind for kind in self._specs if kind not in self.facts.refuses]
+        return nemesis_for(self.config.nemesis, seed, self.cut.duration_ns, kinds, tuple(self.facts.points), self.cluster)
 
     @property
     def events(self) -> int:

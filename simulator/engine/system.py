@@ -15,6 +15,9 @@ from simulator.engine.preset import Preset
 _systems: dict[str, "System"] = {}
 _modules: dict[str, str] = {}
 """The module of each built-in system by its key. It is imported when that system is first asked for."""
+_unlisted: dict[str, "System"] = {}
+UNLISTED_MODULES = {"maelstrom": "simulator.maelstrom.system"}
+"""Systems that are found by their key but not offered, because they have no scenarios of their own."""
 
 
 class LogFields(NamedTuple):
@@ -92,6 +95,7 @@ class System:
                 off for speed and leave that to their tests; their nodes cannot have a field called `state`.
     plain_values: whether no field or note ever holds an Enum, NaN or infinity, and no handler deletes a field. The trace is then
                 recorded and hashed faster (engine/fast_json.py).
+    named_nodes: whether the ids of its nodes are free names instead of <role>-<n>. It cannot have `joins` then.
     cache:      what the kernel works out once for all runs.
     """
 
@@ -148,6 +152,7 @@ class System:
     node_count: Callable | None = None
     ignored_settings: Callable | None = None
     output: Callable | None = None
+    named_nodes: bool = False
     cache: dict = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __repr__(self) -> str:
@@ -192,6 +197,11 @@ def enlist(one: System) -> None:
     known[one.key] = one
 
 
+def enlist_unlisted(unlisted: System) -> None:
+    """Make a system known to `find_system`, but not to `registered`. A listed system with the same key takes precedence."""
+    _unlisted[unlisted.key] = unlisted
+
+
 def exchange(gone: Container[str], new: Mapping[str, System]) -> None:
     """Offer `new` systems in the place of those that are `gone`, all at once."""
     global _systems
@@ -209,11 +219,13 @@ def find_system(key: str) -> System | None:
     """The System called `key`, or None if there is none. Imports no other system."""
     if key not in _systems and key in _modules:
         import_module(_modules[key])
-    return _systems.get(key)
+    if key not in _systems and key in UNLISTED_MODULES:
+        import_module(UNLISTED_MODULES[key])
+    return _systems.get(key) or _unlisted.get(key)
 
 
 def system_named(key: str) -> System:
-    """The same as `registered()[key]`, without importing the other systems."""
+    """The same as `find_system`, but raises KeyError."""
     if (found := find_system(key)) is None:
         raise KeyError(key)
     return found

@@ -7,7 +7,7 @@ from functools import cache, lru_cache
 from simulator.engine.actor import snake
 from simulator.engine.cost import NODES_AT_MOST
 from simulator.engine.hot_reload import derived
-from simulator.engine.system import System, registered
+from simulator.engine.system import System, find_system, registered, system_named
 from simulator.engine.words import N_
 from simulator.runs.told import said
 from simulator.scenarios import validation
@@ -21,7 +21,22 @@ SHORT_CONFIG = 64 * 1024
 @cache
 def systems() -> tuple[dict, ...]:
     """Every system: what it is, the JSON Schema of its Config, its Actions, what is modelled and left out."""
-    return tuple({
+    return tuple(map(_described, registered().values()))
+
+
+def system(key: str) -> dict | None:
+    """One of `systems`, or an unlisted system in the same form; None if there is none."""
+    return _system(key) if find_system(key) else None
+
+
+@derived
+@cache
+def _system(key: str) -> dict:
+    return _described(system_named(key))
+
+
+def _described(system: System) -> dict:
+    return {
         "key": system.key, "title": system.title, "summary": system.summary,
         "schema": _schema(system), "actions": [asdict(spec) for spec in system.actions],
         "roles": dict(system.roles), "sources": list(system.sources),
@@ -29,7 +44,7 @@ def systems() -> tuple[dict, ...]:
         "presets": [_preset(preset) for preset in system.presets], "experiments": system.has_experiments,
         "objective": system.replicate is not None,
         **_protocol(system),
-    } for system in registered().values())
+    }
 
 
 def with_validation(system: dict) -> dict:
@@ -125,7 +140,7 @@ def _choices(system: str) -> dict[str, tuple[str, dict[str, str]]]:
 
 def nodes_of(document: dict) -> list[dict] | None:
     """The nodes that a Run of a checked document begins with, [{"id", "role"}]; None where the Config does not say."""
-    facts = registered().get(document["system"])
+    facts = find_system(document["system"])
     if facts is None or facts.kernel != "actors":
         return None
     config = json.dumps(document["config"], sort_keys=True)
@@ -133,7 +148,7 @@ def nodes_of(document: dict) -> list[dict] | None:
 
 
 def _cast(system: str, config: str) -> list[dict] | None:
-    facts = registered()[system]
+    facts = system_named(system)
     options = facts.config.model_validate_json(config, strict=True)
     return None if facts.too_many_nodes(options) else [_node(id, kind.role) for id, kind in facts.cast(options).items()]
 

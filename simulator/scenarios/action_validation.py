@@ -10,6 +10,7 @@ from simulator.engine.faults import joined
 from simulator.engine.system import System
 from simulator.engine.words import N_
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.named_targets import check_named_targets
 from simulator.scenarios.option_paths import suggesting, wrong_choice
 from simulator.scenarios.spelling import similar
 
@@ -50,7 +51,10 @@ def check_action(facts: System, options, raw: dict, duration_ns: int, others: It
         name, known = refused.field.removeprefix("params."), [param.name for param in spec.params]
         said = suggesting(Phrase(refused.template, **refused.values), [] if name in known else similar(name, known))
         raise Mistake(f"{field}.{refused.field}", Phrase("{field}: {said}", field=field, said=said)) from None
-    _check_groups(facts, options, raw, params, others, f"{field}.params.groups")
+    if facts.named_nodes:
+        check_named_targets(facts, options, spec, raw.get("target", ""), params, field)
+    else:
+        _check_groups(facts, options, raw, params, others, f"{field}.params.groups")
     return Action(raw["at_ns"], spec.kind, raw.get("target", ""), params)
 
 
@@ -86,7 +90,7 @@ def _check_target(facts: System, spec: ActionSpec, options, raw: dict, others, f
     elif spec.role == "message":
         if not MESSAGE.fullmatch(target):
             raise Mistake(field, Phrase(N_("{field} must be a message number, such as 1041."), field=field))
-    else:
+    elif not facts.named_nodes:
         counts = _counts(facts, options, raw, others)
         if spec.role == "link":
             _check_link(counts, target, field)

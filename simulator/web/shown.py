@@ -34,14 +34,14 @@ def systems() -> list[dict]:
 
 def system(key: str) -> dict | None:
     """The SYSTEM called `key`; None where there is none."""
-    return _system(key, language()) if any(found["key"] == key for found in service.systems()) else None
+    return _system(key, language()) if service.system(key) else None
 
 
 @derived
 @cache
 def _system(key: str, _language: str) -> dict:
     """The same for all who read this language, so it is translated once: that takes longer than the rest of a stage's page."""
-    found = next(found for found in service.systems() if found["key"] == key)
+    found = service.system(key)
     return {**with_validation(translated(found)), "url": reverse("system", args=[key])}
 
 

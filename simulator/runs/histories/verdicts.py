@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 from uuid import UUID
 
-from simulator.engine.system import registered
+from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.judges.consistency.anomalies import anomalies
 from simulator.judges.consistency.history import History, of_rows
@@ -122,7 +122,7 @@ def verdicts(run: "Run") -> dict:
     from simulator.runs.jobs import web_jobs
     from simulator.runs.models import State
 
-    facts = registered()[run.document["system"]]
+    facts = system_named(run.document["system"])
     if facts.unjudged:
         raise Mistake("run", facts.unjudged, status=409)
     if facts.kernel != "actors":

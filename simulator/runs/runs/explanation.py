@@ -9,7 +9,7 @@ from django.utils.translation import get_language
 
 from simulator.engine.causality import Causality, Reason
 from simulator.engine.chronicle import Chronicle
-from simulator.engine.system import registered
+from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
@@ -71,7 +71,7 @@ def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict]:
 
 def explanations_of_unsaved(run: Run, moments_ns: Iterable[int]) -> list[dict]:
     """`explanations` for a finished run that is not in the database. Empty if its events cannot be explained."""
-    if registered()[run.document["system"]].kernel != "actors" or run.summary["events"] > STORY_EVENTS_AT_MOST:
+    if system_named(run.document["system"]).kernel != "actors" or run.summary["events"] > STORY_EVENTS_AT_MOST:
         return []
     causality = _told(run)
     return [_explained(run, causality, event) for event in _notable(causality.story, moments_ns)]
@@ -89,7 +89,7 @@ def in_words(explained: dict) -> dict:
 
 
 def _explained(run: Run, causality: Causality, event: int) -> dict:
-    facts = registered()[run.document["system"]]
+    facts = system_named(run.document["system"])
     story = causality.story
     number = event if story.knows(event) or not 0 <= event < len(story) else story.cause(event)
     if not story.knows(number):
@@ -121,7 +121,7 @@ def _step(one: Reason) -> dict:
 
 
 def _needs_story(run: Run) -> None:
-    if registered()[run.document["system"]].kernel != "actors":
+    if system_named(run.document["system"]).kernel != "actors":
         raise Mistake("run", N_("Event explanations are only available for message-passing systems. This run simulates requests rather "
                                 "than individual messages."), status=409)
     if not run.unfinished and not run.segment_count:
@@ -162,5 +162,5 @@ def _told(run: Run, until: Callable[[Chronicle], bool] = lambda _story: False) -
         sentence = N_("This run was computed with engine version {older}, and version {version} gives a different result. Export the "
                       "run, import it again, and request the explanation on the imported run.")
         raise Mistake("run", Phrase(sentence, older=run.engine_version, version=engine_of(run.document)), status=409)
-    facts = registered()[run.document["system"]]
+    facts = system_named(run.document["system"])
     return Causality(story, facts.times, facts.story)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from simulator.engine.system import registered
+from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
 from simulator.runs import Mistake, Phrase, codec
@@ -112,7 +112,7 @@ def export_text(run: Run, form: str) -> Iterator[str]:
 
 def _needs(run: Run, kernel: str, sentence: str) -> None:
     """Mistake (409) where the Run is not done, or its system has nothing of the kind."""
-    if registered()[run.document["system"]].kernel != kernel:
+    if system_named(run.document["system"]).kernel != kernel:
         other = N_("This run has no individual requests. Export its messages instead.") if kernel == "traffic" else N_(
             "This run has no messages or history. Export its requests instead.")
         raise Mistake("run", other, status=409)

@@ -5,7 +5,7 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from simulator.engine.measure import compared
-from simulator.engine.system import registered
+from simulator.engine.system import find_system
 from simulator.runs import codec
 from simulator.runs.access import Who, can_change, can_see, may_create
 from simulator.runs.privacy.redaction import redact
@@ -72,7 +72,7 @@ def _kinds(before: dict, after: dict) -> list[dict]:
 
 
 def _rows(run: Run, before: dict | None, after: dict | None) -> list[dict]:
-    facts = registered().get(run.document["system"])
+    facts = find_system(run.document["system"])
     return [row | {"title": gettext(row["title"])} for row in compared(facts.measures, before, after)] if facts else []
 
 

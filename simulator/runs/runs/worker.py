@@ -18,7 +18,7 @@ from django.db.models.functions import Greatest
 from django.utils import timezone
 
 from simulator.engine.action import Action
-from simulator.engine.system import registered
+from simulator.engine.system import system_named
 from simulator.engine.words import N_
 from simulator.judges.consistency.flags import OPERATIONS_AT_MOST, flags
 from simulator.judges.consistency.history import of_rows
@@ -178,7 +178,7 @@ def _measured(run: Run, playing: play.Playing) -> dict:
 
 def flagged(run: Run, playing: play.Playing) -> dict:
     """What the judges say of a Run whose clients have a history: {"flags", "staleness" where theory has something to say of it}."""
-    facts = registered()[run.document["system"]]
+    facts = system_named(run.document["system"])
     if facts.kernel != "actors" or facts.unjudged:
         return {}
     history = of_rows(playing.told)
@@ -188,7 +188,7 @@ def flagged(run: Run, playing: play.Playing) -> dict:
 
 def acted(run: Run, playing: play.Playing, store: "Store", until: float) -> dict:
     """{"change": what the Action of a Branch changed, see scenarios/action_effect.py}; nothing where that would take too long."""
-    if run.branch_at_ns is None or not run.journal or playing.events > MEASURED_AT_MOST[registered()[run.document["system"]].kernel]:
+    if run.branch_at_ns is None or not run.journal or playing.events > MEASURED_AT_MOST[system_named(run.document["system"]).kernel]:
         return {}
 
     def lived() -> None:

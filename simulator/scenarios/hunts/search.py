@@ -74,7 +74,7 @@ def _checked_tally(document: ScenarioDocument, seed: int, playing, model: str) -
         decided, found = checked(playing.asked(), model)
         summary = summary | {"breaches": [found] if found else []}
     else:
-        decided = bool(summary["breaches"]) or has_invariants(document)
+        decided = bool(summary["breaches"]) or (has_invariants(document) and not summary.get("undecided"))
     return tally_of(seed, summary) | ({} if decided else {"unchecked": 1})
 
 
