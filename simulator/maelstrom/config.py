@@ -9,6 +9,7 @@ from simulator.engine.clock import MS, S, ns_from_ms
 from simulator.engine.network import NO_DELAY, Network, constant, shifted_exponential, uniform
 from simulator.engine.setup import Setup
 from simulator.engine.words import N_
+from simulator.maelstrom.workloads.consistency_models import isolation_levels
 from simulator.parts.options import Option, quantity
 
 WorkloadName = Literal[
@@ -85,9 +86,9 @@ class Config(Option):
     key_count: int | None = quantity(None, N_("Keys in use"), ge=1, le=1000, source=MAELSTROM)
     max_txn_length: int = quantity(4, N_("Maximum transaction length"), ge=1, le=100, source=MAELSTROM)
     max_writes_per_key: int = quantity(16, N_("Maximum writes per key"), ge=1, le=1_000_000, source=MAELSTROM)
-    network: MaelstromNetwork = Field(MaelstromNetwork(), title=N_("Network"))
-    nemesis: MaelstromNemesis = Field(MaelstromNemesis(), title=N_("Nemesis"))
-    targets: Targets = Field(Targets(), title=N_("Targets"))
+    network: MaelstromNetwork = Field(default=MaelstromNetwork(), title=N_("Network"))
+    nemesis: MaelstromNemesis = Field(default=MaelstromNemesis(), title=N_("Nemesis"))
+    targets: Targets = Field(default=Targets(), title=N_("Targets"))
     deterministic: bool = quantity(False, N_("Deterministic"), about=N_("The program takes its timers and randomness from the simulator."))
     recording: str | None = quantity(None, N_("Recording"), only_set=True, pattern=r"^[0-9a-f]{16}$")
 
@@ -97,6 +98,11 @@ class Config(Option):
         if len(set(nodes)) < len(nodes) or HOST in nodes or not all(map(NODE_NAME.fullmatch, nodes)):
             raise ValueError(N_("Node names must be distinct, have up to 20 letters or digits, and not begin with c, which marks clients."))
         return nodes
+
+    @field_validator("consistency_models")
+    @classmethod
+    def _models_can_be_checked(cls, names: tuple[str, ...]) -> tuple[str, ...]:
+        return isolation_levels(names)
 
     @property
     def clients(self) -> int:

@@ -43,10 +43,10 @@ def excerpt(value: Json, length: int = 120) -> str:
     return text if len(text) <= length else f"{text[:length]}…"
 
 
-def nesting(value: Json) -> int:
-    """How deeply lists and objects are nested in `value`, up to MAX_NESTING + 1."""
+def nesting(value: Json, most: int = MAX_NESTING) -> int:
+    """How deeply lists and objects are nested in `value`, up to `most` + 1."""
     level, depth = [value], 0
-    while depth <= MAX_NESTING and (containers := [item for item in level if isinstance(item, (list, dict))]):
+    while depth <= most and (containers := [item for item in level if isinstance(item, (list, dict))]):
         level = [item for container in containers for item in (container.values() if isinstance(container, dict) else container)]
         depth += 1
     return depth

@@ -1,0 +1,130 @@
+"""A client of the workload: one request at a time, with Maelstrom's timeouts and error codes."""
+
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from simulator.engine.words import N_
+from simulator.maelstrom.endpoints import Endpoint
+from simulator.maelstrom.messages import Message
+from simulator.maelstrom.post import Post
+from simulator.maelstrom.problems import SENTENCES
+from simulator.maelstrom.values import Body, Json, excerpt, frozen
+from simulator.maelstrom.workloads.base import Call, MalformedReplyError, Outcome, Record, Workload
+
+TIMEOUT = 0
+DEFINITE_ERRORS = (1, 10, 11, 12, 14, 20, 21, 22, 30)
+
+WRONG_TYPE = N_("{node} replied to {request} with {reply}. The reply must have the type {request}_ok, or be an error.")
+MALFORMED = N_("{node} replied to {request} with {reply}. Its field {field} must be {wanted}.")
+ERROR_REPLY = N_("{node} replied to {request} with {reply}.")
+NO_REPLY = N_("{node} did not reply to {request} within {seconds} s.")
+
+
+class Cause(NamedTuple):
+    """Why an operation did not succeed. `is_bug`: the program broke the protocol."""
+
+    template: str
+    values: dict[str, Json]
+    is_bug: bool = False
+
+
+@dataclass
+class ClientLog:
+    """What all clients have seen. `events`: by operation, the event that ended it. `causes`: the most telling one for each `f`."""
+
+    history: list[Record] = field(default_factory=list)
+    events: dict[int, int] = field(default_factory=dict)
+    causes: dict[str, Cause] = field(default_factory=dict)
+
+
+class Client:
+    """Client `number` talks to one node. `idle` is called after each operation."""
+
+    def __init__(self, node: Endpoint, number: int, post: Post, workload: Workload, log: ClientLog,
+                 idle: Callable[["Client"], None]) -> None:
+        self._node, self.number, self._post, self._workload, self._log, self._idle = node, number, post, workload, log, idle
+        self._server = node.options.nodes[number % len(node.options.nodes)]
+        self._timeout_ns = node.options.timeout_ns
+        self._open: tuple[Call, Record] | None = None
+        self._msg_id, self._request = 0, ""
+        self._stray: Body | None = None
+
+    def start(self) -> None:
+        """Show which node it talks to."""
+        vars(self._node)["node"] = self._server
+
+    def invoke(self, call: Call, final: bool = False) -> None:
+        """Begin an operation."""
+        node = self._node
+        number = node.invoke(call.f, call.key, frozen(call.value))
+        record = Record(number, node.id, self._server, call.f, call.key, call.value, node.cluster.now_ns, final)
+        self._log.history.append(record)
+        self._open = call, record
+        self._continue(None)
+
+    def abandon(self) -> None:
+        """The test has ended early, so the open operation stays open."""
+        self._open = None
+        self._node.cancel_timer("reply")
+
+    def receive(self, message: Message) -> None:
+        """Handle the reply to the open request. Late replies and other messages are ignored, as in Maelstrom."""
+        if self._open is None or not isinstance(reply := message.body, dict):
+            return
+        answered, kind = reply.get("in_reply_to"), reply.get("type")
+        if type(answered) is not int or answered != self._msg_id:
+            if kind == f"{self._request}_ok" and not (type(answered) is int and 0 < answered < self._msg_id and self._stray is None):
+                self._stray = reply
+            return
+        self._stray = None
+        self._node.cancel_timer("reply")
+        if kind == "error":
+            code = reply.get("code")
+            self._failed(self._cause(ERROR_REPLY, reply), code if type(code) is int else None)
+        elif kind != f"{self._request}_ok":
+            self._failed(self._cause(WRONG_TYPE, reply, True), None)
+        else:
+            self._continue(reply)
+
+    def timeout(self, _timer: str, _about: Hashable) -> None:
+        """No reply has come."""
+        if self._stray is None:
+            self._failed(self._cause(NO_REPLY, None, seconds=f"{self._timeout_ns / 1e9:g}"), TIMEOUT)
+        else:
+            self._failed(self._cause(SENTENCES["bad_in_reply_to"], self._stray, True, wanted=self._msg_id), TIMEOUT)
+
+    def _continue(self, reply: Body | None) -> None:
+        assert self._open is not None
+        steps = self._open[0].steps
+        try:
+            request = next(steps) if reply is None else steps.send(reply)
+        except StopIteration as returned:
+            self._complete("ok", returned.value, None)
+        except MalformedReplyError as error:
+            self._failed(self._cause(MALFORMED, reply, True, field=error.field, wanted={"template": error.wanted, "values": {}}), None)
+        else:
+            self._msg_id, self._request = self._msg_id + 1, str(request["type"])
+            self._post.send(self._node, self._node.id, self._server, request | {"msg_id": self._msg_id})
+            self._node.set_timer("reply", self._timeout_ns)
+
+    def _cause(self, template: str, reply: Body | None, is_bug: bool = False, **values: Json) -> Cause:
+        return Cause(template, {"node": self._server, "request": self._request, "reply": excerpt(reply), **values}, is_bug)
+
+    def _failed(self, cause: Cause, code: int | None) -> None:
+        assert self._open is not None
+        call = self._open[0]
+        known = self._log.causes.get(call.f)
+        if known is None or (cause.is_bug and not known.is_bug):
+            self._log.causes[call.f] = cause
+        self._complete("fail" if call.read_only or code in DEFINITE_ERRORS else "info", None, code)
+
+    def _complete(self, outcome: Outcome, result: Json, error: int | None) -> None:
+        assert self._open is not None
+        record, cluster, self._open = self._open[1], self._node.cluster, None
+        record.completed_ns, record.outcome, record.result, record.error = cluster.now_ns, outcome, result, error
+        self._workload.ended(self.number, record)
+        self._log.events[record.id] = cluster.event
+        assert record.outcome is not None
+        self._node.complete(record.id, record.outcome, frozen(record.result) if cluster.telling.trace else None)
+        self._idle(self)
