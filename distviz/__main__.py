@@ -15,6 +15,7 @@ COMMANDS = {
     "experiment": "sweep options over many seeds and report confidence intervals",
     "import": "create a scenario from traces, a Compose file or Kubernetes manifests",
     "hunt": "search seeds for an invariant violation under fault injection",
+    "maelstrom": "test your own program, in any language, with Maelstrom's workloads",
     "judge": "check a client history against consistency models and isolation levels",
     "keep-alive": "compare serverless keep-alive policies on an invocation log",
     "export-site": "write the course and the built-in scenarios as a static website",

@@ -9,7 +9,7 @@ from importlib import import_module
 from importlib.util import find_spec
 from types import ModuleType
 
-STANDALONE = ("simulate", "hunt", "judge", "import", "list", "compare", "experiment", "check-system")
+STANDALONE = ("simulate", "hunt", "judge", "import", "list", "compare", "experiment", "check-system", "maelstrom")
 APPS = ("simulator.terminal", "simulator.runs")
 """The apps that define these commands, in the order of INSTALLED_APPS: the first that has a command wins."""
 

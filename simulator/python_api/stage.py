@@ -56,7 +56,8 @@ def stage_html(lanes: Sequence["Scenario"], labels: Sequence[str] = (), at_ns: i
     systems = export_systems(first.system)
     stage_process.start()  # it loads Django meanwhile
     with user_errors():
-        played = [_play(lane, label, MAX_TRACE_BYTES // len(lanes)) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
+        max_bytes = MAX_TRACE_BYTES // len(lanes)
+        played = [play_lane(lane, label, max_bytes) for lane, label in zip(lanes, labels or _labels(lanes), strict=True)]
     if digests and [lane.summary["digest"] for lane in played] != list(digests):
         raise DistvizError("The stage cannot show this run, because the system's code has changed or is not deterministic. "
                            "Simulate it again.", "system")
@@ -99,7 +100,8 @@ def _labels(lanes: Sequence["Scenario"]) -> list[str]:
     return [f"Lane {number + 1}" for number in range(len(lanes))] if len(lanes) > 1 else [""]
 
 
-def _play(scenario: "Scenario", label: str, max_bytes: int) -> Lane:
+def play_lane(scenario: "Scenario", label: str = "", max_bytes: int = MAX_TRACE_BYTES) -> Lane:
+    """Simulate `scenario` for a stage. Raises DistvizError if its trace is larger than `max_bytes`."""
     from simulator.runs import codec
     from simulator.runs.kernels import compile_on_demand
     from simulator.scenarios import play
@@ -122,7 +124,7 @@ def _play(scenario: "Scenario", label: str, max_bytes: int) -> Lane:
 
 def _provenance(scenario: "Scenario") -> dict[str, object]:
     """How the replayed log was read, without the fields that quote its lines: the file may be shared."""
-    for key in scenario.document.recordings():
+    for key in () if scenario.document.facts.named_nodes else scenario.document.recordings():
         from simulator.importers import logs
 
         reading = logs.provenance(scenario.recordings[key])

@@ -93,6 +93,8 @@ def _unredacted(item: Run | Comparison) -> None:
 
 
 def _explanations(run: Run, beats_ns: list[int]) -> list[JsonObject]:
+    if run.document["config"].get("recording"):
+        return []
     wanted = run.summary.get("breaches") or run.summary["events"] <= MAX_EXPLAINED_EVENTS
     return explanations_of_unsaved(run, beats_ns) if wanted else []
 

@@ -1,0 +1,153 @@
+"""Runs one test of a program and records it."""
+
+import gc
+from collections import deque
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import closing, contextmanager
+from dataclasses import dataclass, field, replace
+from typing import Protocol
+
+from simulator.engine.action import Action, ActionRefused
+from simulator.engine.clock import MAX_NS, MS, S
+from simulator.engine.simulation import plan
+from simulator.maelstrom.client import TIMEOUT
+from simulator.maelstrom.config import Config
+from simulator.maelstrom.outputs import Problem
+from simulator.maelstrom.phases import longest_ns, next_step_ns
+from simulator.maelstrom.problems import EXPLAINED
+from simulator.maelstrom.recording import Header, ProgramRecording
+from simulator.maelstrom.simulation import MaelstromRun
+from simulator.maelstrom.system import SYSTEM
+from simulator.programs.command import Command
+from simulator.programs.host import Host, Logging
+from simulator.programs.lock_step import LockStepHost
+from simulator.programs.real_time import RealTimeHost
+from simulator.programs.recorded_run import RecordedRun
+from simulator.programs.recorder import Recorder
+from simulator.programs.repeatability import first_difference
+
+REPORT_NS = 50 * MS
+
+
+@dataclass(frozen=True)
+class Trial:
+    """What to run. `actions` are checked faults. With `actions_start_ns`, they keep their distance from that start of the load."""
+
+    command: Command
+    config: Config
+    seed: int
+    actions: Sequence[Action] = ()
+    actions_start_ns: int | None = None
+    logging: Logging = field(default_factory=Logging)
+
+
+class Observer(Protocol):
+    """Follows a test. It is called in the host's loop, so it must return at once: any delay is lag."""
+
+    def recorded(self, line: bytes) -> None:
+        """The recording has another entry; see maelstrom/entries.py."""
+
+    def progress(self, now_ns: int, start_ns: int | None, phase: str) -> Iterable[Action]:
+        """Called about every REPORT_NS, when all entries and actions up to `now_ns` are known. Returns checked faults to inject now."""
+
+    def injected(self, action: Action, refusal: ActionRefused | None) -> None:
+        """An action, with its actual time, was applied or refused."""
+
+
+def run_test(trial: Trial, observer: Observer | None = None) -> RecordedRun:
+    """Run the test. A deterministic one runs twice, to find out whether it is repeatable; `observer` follows the first run."""
+    first, host = _run_once(trial, observer)
+    if not isinstance(host, LockStepHost):
+        return first
+    second, other = _run_once(same_faults(first, trial.command), None)
+    assert isinstance(other, LockStepHost)
+    difference = first_difference((first.recording, host), (second.recording, other))
+    return replace(first.with_header(repeatable=not difference), difference=difference)
+
+
+def same_faults(recorded: RecordedRun, command: Command) -> Trial:
+    """A test of `command` with the options, seed and faults of an earlier one."""
+    header = recorded.recording.header
+    return Trial(command, header.config, header.seed, recorded.document.deeds(), header.start_ns)
+
+
+def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Host]:
+    config = trial.config
+    recorder = Recorder(config, listener=observer.recorded if observer else None)
+    host = (LockStepHost if config.deterministic else RealTimeHost)(trial.command, config, recorder, trial.logging)
+    with closing(host), _without_collections():
+        run = MaelstromRun(SYSTEM, config, trial.seed, plan(MAX_NS), {}, False, host, check=False)
+        applied = _drive(run, host, trial, observer)
+        diagnosis = _diagnose(run, host) if isinstance(host, RealTimeHost) else None
+    header = Header(
+        program=trial.command.name, config=config, seed=trial.seed, duration_ns=next_step_ns(run.phases.end_ns or 0),
+        actions=[action.document() for action in applied], entries=recorder.count, start_ns=run.phases.start_ns,
+        lag=host.lag.result() if isinstance(host, RealTimeHost) else None,
+        diagnosis=(diagnosis.kind, dict(diagnosis.values)) if diagnosis else None)
+    tails = {node: log.tail for node, log in zip(config.nodes, host.logs, strict=True)}
+    return RecordedRun(ProgramRecording(header, recorder.packed()), tails), host
+
+
+def _drive(run: MaelstromRun, host: RealTimeHost | LockStepHost, trial: Trial, observer: Observer | None) -> list[Action]:
+    """Advance `run` to its end, and return the actions that were applied."""
+    phases, report_ns = run.phases, 0
+    planned, applied = deque[Action](), list[Action]()
+    is_planned, limit_ns = False, longest_ns(trial.config) + S
+    run.advance(0)
+    while phases.end_ns is None:
+        assert run.now_ns < limit_ns or isinstance(host, RealTimeHost), "every phase of a test ends"
+        if not is_planned and phases.start_ns is not None:
+            planned, is_planned = _shifted(trial, phases.start_ns), True
+        if isinstance(host, RealTimeHost):
+            host.flush()
+            host.is_measuring = phases.start_ns is not None
+            now_ns = host.wait(min(run.next_ns, planned[0].at_ns if planned else MAX_NS))
+        else:
+            now_ns = run.now_ns + REPORT_NS if is_planned else min(run.next_ns, run.now_ns + REPORT_NS)
+        while planned and planned[0].at_ns <= now_ns:
+            run.advance(max(run.now_ns, planned[0].at_ns))
+            _inject(run, planned.popleft(), applied, observer)
+        run.advance(now_ns)
+        if observer and now_ns >= report_ns:
+            report_ns = now_ns + REPORT_NS
+            for action in observer.progress(now_ns - 1, phases.start_ns, phases.phase):
+                _inject(run, action, applied, observer)
+    return applied
+
+
+def _shifted(trial: Trial, start_ns: int) -> deque[Action]:
+    shift_ns = 0 if trial.actions_start_ns is None else start_ns - trial.actions_start_ns
+    return deque(sorted((replace(action, at_ns=action.at_ns + shift_ns) for action in trial.actions), key=lambda action: action.at_ns))
+
+
+def _inject(run: MaelstromRun, action: Action, applied: list[Action], observer: Observer | None) -> None:
+    action, refusal = replace(action, at_ns=run.now_ns), None
+    try:
+        run.apply(action)
+        applied.append(action)
+    except ActionRefused as refused:
+        refusal = refused
+    if observer:
+        observer.injected(action, refusal)
+
+
+def _diagnose(run: MaelstromRun, host: RealTimeHost) -> Problem | None:
+    """Look for unflushed output at the first node that left a request unanswered."""
+    problem = run.phases.problem
+    if problem:
+        node = problem.values.get("node") if problem.kind in EXPLAINED else None
+    else:
+        node = next((record.node for record in run.phases.log.history if record.error == TIMEOUT), None)
+    return next((process.diagnose() for process in host.processes.values() if process.node == node), None)
+
+
+@contextmanager
+def _without_collections() -> Iterator[None]:
+    """A test makes no cyclic garbage, and a full collection would stall the host."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if was_enabled:
+            gc.enable()

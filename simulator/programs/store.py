@@ -1,0 +1,61 @@
+"""The folder of results. As in Maelstrom, each test has `WORKLOAD/TIME/` in it, and `latest` links to the newest."""
+
+import json
+import os
+from collections.abc import Mapping
+from contextlib import suppress
+from datetime import datetime
+from pathlib import Path
+
+from simulator.judges.telling.jepsen import edn_lines
+from simulator.maelstrom.entries import RecordingError
+from simulator.maelstrom.recording import FORMAT, ProgramRecording
+from simulator.programs.command import ProgramError
+from simulator.programs.recorded_run import RecordedRun
+from simulator.programs.replay import Replayed
+
+RUN, PAGE, RESULTS, HISTORY, LOGS, LATEST = "run.json", "run.html", "results.json", "history.edn", "node-logs", "latest"
+
+
+def new_folder(store: Path, workload: str) -> Path:
+    """Create the folder for one test, with its folder of logs."""
+    stamp = datetime.now().strftime("%Y%m%dT%H%M%S.%f")
+    folder = store / workload / stamp
+    try:
+        (folder / LOGS).mkdir(parents=True)
+    except OSError as error:
+        raise ProgramError(f"{error.filename}: {error.strerror}. Choose another folder with --store, or pass --no-store.") from None
+    return folder
+
+
+def save(folder: Path, replayed: Replayed, results: Mapping[str, object]) -> None:
+    """Write the run, its results and its history, and point `latest` at them."""
+    (folder / RUN).write_text(json.dumps(replayed.recorded.exported(replayed.summary)) + "\n", encoding="utf-8")
+    (folder / RESULTS).write_text(json.dumps(results, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
+    with (folder / HISTORY).open("w", encoding="utf-8") as file:
+        file.writelines(edn_lines(replayed.history))
+    link = folder.parents[1] / LATEST
+    with suppress(OSError):  # something else has that name, or the file system has no links
+        temporary = link.with_name(f".{LATEST}-{os.getpid()}")
+        if link.is_symlink() or not link.exists():
+            temporary.symlink_to(folder.relative_to(link.parent))
+            temporary.replace(link)
+
+
+def load(path: Path) -> RecordedRun:
+    """The test in a `run.json`, or in the folder that holds one."""
+    file = path / RUN if path.is_dir() else path
+    try:
+        exported = json.loads(file.read_bytes())
+    except OSError as error:
+        raise ProgramError(f"{file}: {error.strerror}. Name the {RUN} of a test, or its folder.") from None
+    except (ValueError, RecursionError):
+        exported = None
+    recordings = exported.get("recordings") if isinstance(exported, dict) else None
+    found = next(iter(recordings.values()), None) if isinstance(recordings, dict) else None
+    if not isinstance(found, dict) or found.get("format") != FORMAT:
+        raise ProgramError(f"{file} is not the {RUN} of a test with distviz maelstrom.")
+    try:
+        return RecordedRun(ProgramRecording.from_document(found))
+    except RecordingError as error:
+        raise ProgramError(f"{file}: {error}") from None
