@@ -25,6 +25,8 @@ from simulator.maelstrom.workloads import workload_class
 STEP_NS = 100 * MS
 """The load starts, and the run ends, at a multiple of this."""
 MAX_REQUESTS_PER_OPERATION = 2
+FINAL_READ_NS = 10 * S
+"""A final read may make many requests, and stays open if it has not ended by then."""
 _SPECS = {spec.kind: spec for spec in ACTIONS}
 
 
@@ -34,7 +36,7 @@ def longest_ns(config: Config, start_ns: int | None = None) -> int:
         start_ns = 2 * (ns_from_s(config.init_timeout_s) + 2 * ns_from_ms(config.network.jitter_ms)) + STEP_NS
     waits_ns = MAX_REQUESTS_PER_OPERATION * config.timeout_ns
     if workload_class(config.workload).final_reads:
-        waits_ns = max(config.timeout_ns, ns_from_s(config.recovery_s)) + config.timeout_ns
+        waits_ns = max(waits_ns, ns_from_s(config.recovery_s)) + FINAL_READ_NS
     return next_step_ns(start_ns + ns_from_s(config.time_limit_s) + waits_ns)
 
 
@@ -161,6 +163,7 @@ class Phases:
 
     def _read_finally(self) -> None:
         self.phase, self._idle = "final reads", []
+        self._post.at(self._cluster.now_ns + FINAL_READ_NS, partial(self._during, "final reads", self._finish))
         for client in self._clients:
             client.invoke(self.workload.final_call(client.number), final=True)
 
