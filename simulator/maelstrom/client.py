@@ -49,6 +49,7 @@ class Client:
         self._open: tuple[Call, Record] | None = None
         self._msg_id, self._request = 0, ""
         self._stray: Body | None = None
+        self._late = (0, 0)
 
     def start(self) -> None:
         """Show which node it talks to."""
@@ -74,10 +75,9 @@ class Client:
             return
         answered, kind = reply.get("in_reply_to"), reply.get("type")
         if type(answered) is not int or answered != self._msg_id:
-            if kind == f"{self._request}_ok" and not (type(answered) is int and 0 < answered < self._msg_id and self._stray is None):
+            if kind == f"{self._request}_ok" and not self._may_be_late(answered):
                 self._stray = reply
             return
-        self._stray = None
         self._node.cancel_timer("reply")
         if kind == "error":
             code = reply.get("code")
@@ -94,6 +94,13 @@ class Client:
         else:
             self._failed(self._cause(SENTENCES["bad_in_reply_to"], self._stray, True, wanted=self._msg_id), TIMEOUT)
 
+    def _may_be_late(self, answered: Json) -> bool:
+        """Whether it names an earlier request. One that did so during the previous request too is a constant, not a duplicate."""
+        if type(answered) is not int or not 0 < answered < self._msg_id:
+            return False
+        is_constant, self._late = self._late == (answered, self._msg_id - 1), (answered, self._msg_id)
+        return not is_constant
+
     def _continue(self, reply: Body | None) -> None:
         assert self._open is not None
         steps = self._open[0].steps
@@ -104,7 +111,7 @@ class Client:
         except MalformedReplyError as error:
             self._failed(self._cause(MALFORMED, reply, True, field=error.field, wanted={"template": error.wanted, "values": {}}), None)
         else:
-            self._msg_id, self._request = self._msg_id + 1, str(request["type"])
+            self._msg_id, self._request, self._stray = self._msg_id + 1, str(request["type"]), None
             self._post.send(self._node, self._node.id, self._server, request | {"msg_id": self._msg_id})
             self._node.set_timer("reply", self._timeout_ns)
 

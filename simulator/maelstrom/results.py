@@ -17,6 +17,7 @@ from simulator.maelstrom.workloads.base import Record, Workload
 
 PROTOCOL, WORKLOAD, PROGRESS, AVAILABILITY, TARGETS = "protocol", "workload", "progress", "availability", "targets"
 """The groups of checks, in the order in which they are reported."""
+HIGH_LAG_MS = 100
 OUTCOMES = ("ok", "fail", "info")
 
 
@@ -84,6 +85,10 @@ def _figures(facts: Facts) -> Body:
     bugs = [cause for cause in facts.log.causes.values() if cause.is_bug]
     if provenance.diagnosis and not facts.problem:
         bugs.append(Cause(SENTENCES[provenance.diagnosis.kind], dict(provenance.diagnosis.values)))
+    if (lag := provenance.lag) and (lag.p99_ms > HIGH_LAG_MS or lag.max_ms > 10 * HIGH_LAG_MS):
+        sentence = N_("The host lagged by up to {lag} ms, so latencies are too high, and timeouts or missing messages may be its fault. "
+                      "Close other programs, or lower --rate or --node-count.")
+        bugs.append(Cause(sentence, {"lag": round(lag.max_ms)}))
     return {
         "workload": facts.config.workload, "deterministic": facts.config.deterministic, "repeatable": provenance.repeatable,
         "operations": {"count": len(history), "ok_fraction": _ok_fraction(history), "by_f": by_f},

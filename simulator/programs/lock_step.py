@@ -66,14 +66,15 @@ class LockStepHost(Host):
         """The log lines, and then the messages up to `done`."""
         logged: list[Output] = []
         written: list[Output] = []
-        process.lines.done, until_s = False, monotonic() + self.config.init_timeout_s
-        while not process.lines.done and not any(type(output) is Problem for output in written[-1:]):
+        process.lines.done, until_s, seen = False, monotonic() + self.config.init_timeout_s, 0
+        while not process.lines.done and not any(type(output) is Problem for output in written[seen:]):
+            seen = len(written)
             for descriptor in _ready(process):
                 (written if descriptor == process.stdout else logged).extend(process.read(descriptor, now_ns))
             now_s = monotonic()
             if len(written) + len(logged) > MAX_STEP_OUTPUTS:
-                written = [problem("message_limit", node=process.node, most=f"{MAX_STEP_OUTPUTS:,}")]
-            elif now_s > self._check_s[node] or process.stdout in process.closed_pipes:
+                return [problem("message_limit", node=process.node, most=f"{MAX_STEP_OUTPUTS:,}")]
+            if now_s > self._check_s[node] or process.stdout in process.closed_pipes:
                 self._check_s[node] = now_s + CHECK_S
                 written += process.check(now_ns) or self._limits(process)
             elif now_s > until_s and not process.lines.done:

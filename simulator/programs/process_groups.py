@@ -9,18 +9,26 @@ import sys
 from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
 MARKER = "DISTVIZ_TEST_ID"
 PAGE_BYTES = os.sysconf("SC_PAGE_SIZE")
 MAX_DESCENDANTS = 200
 
-_reapers: dict[int, tuple[subprocess.Popen[bytes], str]] = {}
-"""With its marker, by the id of its parent, because a forked worker needs its own."""
+
+class _Reaper(NamedTuple):
+    process: subprocess.Popen[bytes]
+    marker: str
+    owner: int
+
+
+_reapers: list[_Reaper] = []
+"""At most one, which forked workers share."""
 
 
 def start_group(argv: Sequence[str]) -> subprocess.Popen[bytes]:
     """Start a process with unbuffered pipes. Raises OSError."""
-    environment = {**os.environ, MARKER: _reaper()[1]}
+    environment = {**os.environ, MARKER: _reaper().marker}
     process = subprocess.Popen(argv, bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=environment,
                                start_new_session=True)
     _notify(f"+{process.pid}")
@@ -57,32 +65,23 @@ def resident_bytes(pid: int) -> int:
 @atexit.register
 def stop_reaper() -> None:
     """Have the reaper kill whatever is left, and wait for it."""
-    if found := _reapers.pop(os.getpid(), None):
-        with suppress(BrokenPipeError), found[0]:
+    if _reapers and _reapers[0].owner == os.getpid():
+        _notify("end")
+        with suppress(BrokenPipeError), _reapers.pop().process:
             pass
 
 
-def _reaper() -> tuple[subprocess.Popen[bytes], str]:
-    if os.getpid() not in _reapers:
+def _reaper() -> _Reaper:
+    if not _reapers:
         marker = secrets.token_hex(16)
         command = [sys.executable, "-I", "-S", str(Path(__file__).with_name("reaper.py")), f"{MARKER}={marker}"]
         process = subprocess.Popen(command, bufsize=0, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, start_new_session=True)
-        _reapers[os.getpid()] = process, marker
-    return _reapers[os.getpid()]
+        _reapers.append(_Reaper(process, marker, os.getpid()))
+    return _reapers[0]
 
 
 def _notify(line: str) -> None:
-    pipe = _reaper()[0].stdin
+    pipe = _reaper().process.stdin
     assert pipe is not None
     with suppress(BrokenPipeError):
         pipe.write(f"{line}\n".encode())
-
-
-def _leave_parents_reapers() -> None:
-    """A forked worker must not hold their input open, or they would wait for it."""
-    for process, _marker in _reapers.values():
-        if process.stdin:
-            process.stdin.close()
-
-
-os.register_at_fork(after_in_child=_leave_parents_reapers)

@@ -18,6 +18,8 @@ from simulator.programs.recorder import Recorder
 
 MAX_WAIT_NS = 10 * MS
 """The host wakes at least this often, so that it notices when it has not been running."""
+MAX_STEP_NS = 500 * MS
+"""If the host has not run for longer, such as after Ctrl-Z, the simulated clock skips the rest, so that no client times out for it."""
 CHECK_NS = 200 * MS
 """Each process is checked this often, one at a time."""
 
@@ -101,19 +103,19 @@ class RealTimeHost(Host):
 
     def wait(self, until_ns: int) -> int:
         """Wait for output, at most until the simulated time `until_ns`, and return the time by which all of it is stamped."""
-        asleep_ns = self._clock_ns()
-        wait_ns = max(0, min(until_ns - asleep_ns, MAX_WAIT_NS))
+        wait_ns = max(0, min(until_ns - self._clock_ns(), MAX_WAIT_NS))
         if wait_ns:  # the selector would round up to a millisecond
             select.select([self._selector], [], [], wait_ns / S)
-        ready, awake_ns = self._selector.select(0), self._clock_ns()
-        if self.is_measuring:
-            self.lag.stalled(max(awake_ns - asleep_ns - wait_ns, asleep_ns - self._now_ns))
         found, self._failures = self._failures, {}
-        for key, _events in ready:
-            self._read(key.data, key.fd, found.setdefault(key.data, []), awake_ns)
-        if awake_ns >= self._check_ns:
-            self._check(found, awake_ns)
-        self._now_ns = max(self._now_ns + 1, self._clock_ns())
+        for key, _events in self._selector.select(0):
+            self._read(key.data, key.fd, found.setdefault(key.data, []), self._now_ns)
+        if self._now_ns >= self._check_ns:
+            self._check(found, self._now_ns)
+        step_ns = self._clock_ns() - self._now_ns
+        if self.is_measuring:
+            self.lag.stalled(step_ns - wait_ns)
+        self._began_ns += max(0, step_ns - MAX_STEP_NS)
+        self._now_ns += max(1, min(step_ns, MAX_STEP_NS))
         for node, outputs in found.items():
             if outputs:
                 self._now_ns += 1

@@ -1,7 +1,7 @@
 """Kills the nodes' processes once the command that started them has gone, even if it was killed itself.
 
-This file runs as a script without site packages. It reads "+GROUP" and "-GROUP" lines until its input closes. On Linux it also finds
-processes that have left their group, by a random value in the environment that they inherited.
+This file runs as a script without site packages. It reads "+GROUP" and "-GROUP" lines until "end" or the end of its input.
+On Linux it also finds processes that have left their group, by a random value in the environment that they inherited.
 """
 
 import os
@@ -16,6 +16,8 @@ def main(marker: bytes) -> None:
     """Wait for the end of the input, then kill."""
     groups: set[int] = set()
     for line in sys.stdin.buffer:
+        if line == b"end\n":
+            break
         (groups.add if line.startswith(b"+") else groups.discard)(int(line[1:]))
     for group in groups:
         with suppress(OSError):

@@ -11,7 +11,8 @@ from simulator.maelstrom.outputs import Entry, Output, Problem
 from simulator.maelstrom.problems import problem
 
 MAX_OUTPUTS = 3_000_000
-MAX_MB = 250
+MAX_MB, MAX_ENTRY_MB = 250, 32
+"""Below the limits for reading a recording."""
 MAX_HOST_MB = 3000
 """By how much the host's own memory may grow."""
 BATCH_BYTES = 1 << 15
@@ -32,9 +33,8 @@ class Recorder:
         line = entry_line(entry)
         self._outputs += len(outputs)
         self._bytes += len(line)
-        if self._outputs > MAX_OUTPUTS or self._bytes > MAX_MB * 1_000_000:
-            kind, most = ("message_limit", f"{MAX_OUTPUTS:,}") if self._outputs > MAX_OUTPUTS else ("output_limit", str(MAX_MB))
-            entry = Entry(when, node, [problem(kind, node=self._nodes[node], most=most)])
+        if limit := self._limit(len(line)):
+            entry = Entry(when, node, [problem(limit[0], node=self._nodes[node], most=f"{limit[1]:,}")])
             line = entry_line(entry)
         self.count += 1
         if self._keep:
@@ -53,6 +53,13 @@ class Recorder:
         """All entries, compressed. Nothing can be added afterwards."""
         self._compress()
         return bytes(self._packed + self._stream.flush())
+
+    def _limit(self, line_bytes: int) -> tuple[str, int] | None:
+        if self._outputs > MAX_OUTPUTS:
+            return "message_limit", MAX_OUTPUTS
+        if line_bytes > MAX_ENTRY_MB * 1_000_000:
+            return "output_limit", MAX_ENTRY_MB
+        return ("output_limit", MAX_MB) if self._bytes > MAX_MB * 1_000_000 else None
 
     def _compress(self) -> None:
         self._packed += self._stream.compress(self._batch)

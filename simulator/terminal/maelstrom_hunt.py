@@ -7,6 +7,7 @@ from simulator.programs.command import ProgramError
 from simulator.programs.hunt import Found, hunt
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
+from simulator.python_api.pool import MAX_JOBS
 from simulator.scenarios.hunts.search import check_seeds, interval
 from simulator.scenarios.mistake import Mistake, counted
 from simulator.terminal import maelstrom_options as flags
@@ -29,6 +30,8 @@ def run_hunt(command: "Command") -> int:
         check_seeds(first, count, MAX_SEEDS)
     except Mistake as error:
         raise ProgramError(f"--{str(error).replace('first_seed', 'first-seed', 1)}") from None
+    if options["jobs"] is not None and not 1 <= cast(int, options["jobs"]) <= MAX_JOBS:
+        raise ProgramError(f"--jobs must be from 1 to {MAX_JOBS}.")
     trial = Trial(flags.command_of(options), flags.config_of(options, deterministic=True), first)
     with command.start() as progress, command.forking():
         progress.step("Running the first seed twice")
@@ -66,17 +69,16 @@ def _report_none(command: "Command", found: Found) -> int:
 
 
 def _report_failure(command: "Command", found: Found, minimal: Trial) -> int:
-    counts, shrinking = Fields(_summary(found)), Fields(found.shrinking)
+    counts = Fields(_summary(found))
 
     def write(page: Page) -> None:
         if command.options["all_seeds"]:
             page.verdict(Tone.BAD, f"{counts.count('failed'):,} of {counted(counts.count('seeds'), 'seed')} failed.")
         else:
             page.verdict(Tone.BAD, f"Seed {minimal.seed} failed ({counted(counts.count('seeds'), 'seed')} tried).")
-        before = len(shrinking.items("schedule"))
-        page.prose(f"Shrunk from {counted(before, 'action')} and {command.options['time_limit']:g} s of load to "
-                   f"{counted(len(minimal.actions), 'action')} and {minimal.config.time_limit_s:g} s."
-                   if shrinking.text("state") != "lost" else "It could not be shrunk.", indent=2)
+        after = "random faults" if minimal.config.nemesis.faults else counted(len(minimal.actions), "action")
+        page.prose(f"Shrunk from {counted(found.actions, 'action')} in {command.options['time_limit']:g} s of load to {after} in "
+                   f"{minimal.config.time_limit_s:g} s.", indent=2)
         write_actions(page, "Faults of the shrunk test", [Fields(action.document()) for action in minimal.actions])
         page.section()
 

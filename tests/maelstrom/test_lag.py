@@ -1,0 +1,51 @@
+"""The host measures its lag, and a verdict that the lag could have decided is withheld."""
+
+import pytest
+
+from simulator.engine.clock import MS, S
+from simulator.maelstrom.config import Config
+from simulator.maelstrom.latency_targets import latency_verdict
+from simulator.maelstrom.outputs import Lag
+from simulator.programs import real_time
+from simulator.programs.lag import LagMeter
+from simulator.programs.replay import replay
+from simulator.programs.runner import run_test
+from tests.maelstrom.hosting import program, trial
+
+pytestmark = pytest.mark.proof
+
+CONFIG = Config.model_validate({"nodes": tuple(f"n{number}" for number in range(25)), "network": {"latency_ms": 100}})
+SMALL, LARGE = Lag(0.3, 1.0, 4.0), Lag(5.0, 20.0, 90.0)
+
+
+@pytest.mark.parametrize(("value_ms", "lag", "is_maximum", "verdict"), [
+    (590, SMALL, True, "yes"), (590, LARGE, True, "unknown"), (500, LARGE, True, "yes"), (640, SMALL, True, "no"),
+    (640, LARGE, True, "unknown"), (1400, LARGE, True, "no"), (610, SMALL, False, "no"), (610, LARGE, False, "unknown"),
+    (600, None, True, "no"), (599, None, True, "yes"), (None, None, True, "unknown"),
+])
+def test_target_of_600_ms(value_ms, lag, is_maximum, verdict):
+    assert latency_verdict("latency", value_ms, 600, CONFIG, lag, is_maximum).verdict == verdict
+
+
+def test_meter():
+    meter = LagMeter()
+    for lag_ms in [1] * 98 + [10, 42]:
+        meter.delivered(lag_ms * MS)
+    meter.stalled(70 * MS)
+    assert meter.result() == Lag(1.5, 10.0, 70.0)
+
+
+def test_stalled_host_reports_it_and_causes_no_timeout(tmp_path, monkeypatch):
+    clock, stall_ns = real_time.monotonic_ns, [0]
+    monkeypatch.setattr(real_time, "monotonic_ns", lambda: clock() + stall_ns[0])
+
+    class Stall:
+        def recorded(self, line):
+            stall_ns[0] = 30 * S if stall_ns[0] or b"echo_ok" in line else 0
+
+        def progress(self, *_arguments):
+            return ()
+
+    results = replay(run_test(trial(program(tmp_path), time_limit_s=0.8, availability=1), Stall()), False).results
+    assert results["host_lag_ms"]["max"] >= 29_000 and results["operations"]["ok_fraction"] == 1
+    assert ["The host lagged" in warning["template"] for warning in results["warnings"]] == [True]
