@@ -15,7 +15,8 @@ from tests.tools.modules_js import breaches
 
 ROOT = Path(__file__).resolve().parent.parent
 CONTRACTS = ROOT / "tests" / "walls.ini"
-FLOORS = ("terminal", "python_api", "web", "runs", "importers", "scenarios", "systems", "judges", "parts", "engine")
+FLOORS = ("terminal", "programs", "python_api", "web", "runs", "importers", "scenarios", "maelstrom", "systems", "judges", "parts",
+          "engine")
 PURE = ("engine", "parts", "judges", "systems", "maelstrom")
 
 
@@ -68,6 +69,8 @@ def test_a_sound_house_passes(house):
     ("simulator/systems/up.py", "from simulator.scenarios import *\n", "Imports point down only"),
     ("simulator/runs/up.py", "def late():\n    from simulator import web\n", "Imports point down only"),
     ("simulator/cellar/__init__.py", "", "Imports point down only"),
+    ("simulator/web/launch.py", "import simulator.programs\n", "Imports point down only"),
+    ("simulator/maelstrom/launch.py", "import subprocess\n", "Time and chance"),
     ("simulator/scenarios/web_like.py", "from django.conf import settings\n", "Below runs"),
     ("simulator/engine/queue.py", "import celery\n", "Below runs"),
     ("simulator/judges/cache.py", "import redis.asyncio\n", "Below runs"),
