@@ -9,7 +9,7 @@ from simulator.maelstrom.messages import Message
 
 SETUP_CLIENT = "c0"
 """Sends init and the topology. The clients of the workload follow it."""
-TIMERS = ("program", "reply")
+TIMERS = ("program", "reply", "silence")
 
 
 class Behaviour(Protocol):
@@ -61,6 +61,10 @@ class Endpoint(Node[Config]):
     def on_reply_timeout(self) -> None:
         """See Behaviour."""
         self.behaviour.timeout("reply", None)
+
+    def on_silence_timeout(self) -> None:
+        """See Behaviour."""
+        self.behaviour.timeout("silence", None)
 
 
 class ServerNode(Endpoint):

@@ -28,7 +28,7 @@ class Server:
         self.node, self._post, self._programs, self._fail, self._started = node, post, programs, fail, started
         self.process_state = "down"
         self.stopped = self.is_ready = False
-        self._has_init = self._was_paused = False
+        self._hears_peers = self._was_paused = False
         self._awaited = "init"
         self._held: list[Message] = []
         self._requests: dict[tuple[str, int], int] = {}
@@ -39,7 +39,7 @@ class Server:
         """Start a process, which has nothing of its predecessor's state."""
         if self.stopped:
             return
-        self.process_state, self.is_ready, self._has_init, self._held, self._requests = "up", False, False, [], {}
+        self.process_state, self.is_ready, self._hears_peers, self._held, self._requests = "up", False, False, [], {}
         self._last_event = self.node.cluster.event
         vars(self.node).update(self._fields)
         self._programs.start(self.node.index)
@@ -53,15 +53,22 @@ class Server:
             self._programs.set_state(self.node.index, state)
 
     def receive(self, message: Message) -> None:
-        """Deliver `message`. Nothing overtakes init, and clients wait until the node is ready."""
+        """Deliver `message`. Until the node is ready, only its setup is delivered, and then the messages that it may be waiting for.
+
+        Many libraries handle each message in its own thread, so one that closely follows init can be handled before the node knows its id.
+        """
         if self.is_ready:
             self._deliver(message)
         elif message.src == SETUP_CLIENT and isinstance(message.body, dict):
-            self._awaited, self._has_init, self._was_paused = str(message.body.get("type")), True, False
-            Node.set_timer(self.node, "reply", ns_from_s(self.node.options.init_timeout_s))
+            self._awaited, self._was_paused = str(message.body.get("type")), False
+            timeout_ns = ns_from_s(self.node.options.init_timeout_s)
+            Node.set_timer(self.node, "reply", timeout_ns)
             self._deliver(message)
-            self._release()
-        elif self._has_init and message.src[0] != "c":
+            if self.node.options.deterministic:
+                self._hear_peers()
+            elif not self._hears_peers:
+                Node.set_timer(self.node, "silence", timeout_ns // 2)
+        elif self._hears_peers and message.src[0] != "c":
             self._deliver(message)
         else:
             self._held.append(message)
@@ -70,6 +77,7 @@ class Server:
         """The program has answered init and the workload's setup request."""
         self.is_ready = True
         Node.cancel_timer(self.node, "reply")
+        Node.cancel_timer(self.node, "silence")
         self._release()
         self._post.cluster._after(self.node)
 
@@ -78,6 +86,8 @@ class Server:
         seconds = self.node.options.init_timeout_s
         if timer == "program":
             self._deliver(envelope(HOST, self.node.id, {"type": "timer", "timer": cast(Json, about)}))
+        elif timer == "silence":
+            self._hear_peers()
         elif self._was_paused:
             self._was_paused = False
             Node.set_timer(self.node, "reply", ns_from_s(seconds))
@@ -97,7 +107,14 @@ class Server:
                 cluster.event = self._requests.pop((output.dest, answered), self._last_event)
             self._emit(output)
         cluster.event = self._last_event
+        if not self.is_ready and any(type(output) is Send and output.dest != SETUP_CLIENT for output in outputs):
+            self._hear_peers()
         cluster._after(self.node)
+
+    def _hear_peers(self) -> None:
+        """The program has sent a request during its setup, or has been silent for long, so it may need another node to finish."""
+        self._hears_peers = True
+        self._release()
 
     def _release(self) -> None:
         held, self._held = self._held, []
