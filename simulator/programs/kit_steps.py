@@ -46,11 +46,11 @@ def echo(request: Message) -> None:
     Step("broadcast_batched", "broadcast", "--node-count 5 --rate 20 --time-limit 20 --nemesis partition --nemesis-interval 4",
          old="next_batch(neighbour).extend(batch)", new="next_batch(neighbour)[:] = batch",
          explanation="A batch that timed out replaces the open batch instead of joining it, so the messages collected there are lost."),
-    Step("g_set", "g-set", "--node-count 3 --rate 10 --time-limit 5",
-         old="    elements.update(request.body.elements)\n",
-         new="    if len(request.body.elements) > len(elements):\n        elements.update(request.body.elements)\n",
-         explanation="Replicas are only partially ordered. A smaller set is not an older one: it can hold elements that the larger lacks."),
-    Step("g_counter", "g-counter", "--node-count 3 --rate 50 --time-limit 3",
+    Step("g_set", "g-set", "--node-count 3 --rate 30 --time-limit 15 --nemesis partition --nemesis-interval 4",
+         old='"elements": sorted(elements)}', new='"elements": sorted(elements)[-32:]}',
+         explanation="Gossip carries only the 32 newest elements. An element that drops out of that window during a partition "
+                     "never reaches the other side."),
+    Step("g_counter", "g-counter", "--node-count 5 --rate 50 --time-limit 3",
          old='''    # seq-kv may serve any state since this node's last operation. Writing a new value moves it to the newest state.
     await node.rpc(STORE, {"type": "write", "key": f"barrier-{node.id}", "value": node.random.getrandbits(48)})
 ''', new="",
@@ -59,7 +59,7 @@ def echo(request: Message) -> None:
     Step("pn_counter", "pn-counter", "--node-count 3 --rate 20 --time-limit 5 --latency 100",
          old="= max(totals[sign][name], total)", new="= total",
          explanation="The merge overwrites instead of taking the maximum, so a stale total from a peer undoes recent additions."),
-    Step("lin_kv", "lin-kv", "--node-count 3 --rate 30 --time-limit 30 --nemesis partition --nemesis-interval 3",
+    Step("lin_kv", "lin-kv", "--node-count 3 --rate 15 --time-limit 60 --nemesis partition --nemesis-interval 3",
          old='''        if self.role == "leader":
             self.waiting[''',
          new='''        if self.role == "leader" and command["type"] == "read":
@@ -68,16 +68,16 @@ def echo(request: Message) -> None:
             self.waiting[''',
          explanation="The leader serves reads from its own state without a quorum. In a minority it does not know that it has been "
                      "deposed, and returns stale values."),
-    Step("kafka", "kafka", "--node-count 2 --concurrency 2n --rate 100 --time-limit 5 --latency 10 --key-count 2",
+    Step("kafka", "kafka", "--node-count 2 --concurrency 2n --rate 100 --time-limit 3 --latency 5 --latency-dist exponential --key-count 1",
          old="    log = await update(key, EMPTY_LOG, lambda old: [*old, request.body.msg])\n",
          new="    await update(key, EMPTY_LOG, lambda old: [*old, request.body.msg])\n    log = await load(key, EMPTY_LOG)\n",
          explanation="The offset comes from a second read. If another append lands in between, two messages get the same offset."),
-    Step("txn_list_append", "txn-list-append", "--node-count 2 --concurrency 2n --rate 50 --time-limit 5",
+    Step("txn_list_append", "txn-list-append", "--node-count 2 --concurrency 2n --rate 50 --time-limit 2",
          old="if await commit(root, written):", new="if not written or await commit(root, written):",
          explanation="A read-only transaction skips the commit, which is what validates the cached root. It reads a consistent but "
                      "stale snapshot: serializable, but not strictly serializable."),
     Step("txn_rw_register", "txn-rw-register",
-         "--node-count 2 --concurrency 2n --rate 100 --time-limit 5 --consistency-models read-committed --availability total "
+         "--node-count 2 --concurrency 2n --rate 50 --time-limit 4 --consistency-models read-committed --availability total "
          "--nemesis partition --nemesis-interval 2",
          old="if timestamp >= timestamps", new="if timestamp > timestamps",
          explanation="A transaction's writes share one timestamp, so of two writes to a key the first wins. Other transactions read "

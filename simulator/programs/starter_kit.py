@@ -67,7 +67,7 @@ def _readme(language: str) -> str:
     if language == "python":
         text += ("\n## Find the bug\n\nEach node in `bugs/` has one planted bug, which its command below exposes. Add `--open` to see "
                  "the run.\n`solutions/` has the correct nodes, and its README explains the bugs.\n\n")
-        text += _shell([f"distviz maelstrom test -w {step.workload} --bin bugs/{step.name}.py {step.flags} --deterministic"
+        text += _shell([f"distviz maelstrom test -w {step.workload} --bin bugs/{step.name}.py {step.flags} --deterministic --test-count 3"
                         for step in STEPS])
     return text
 
