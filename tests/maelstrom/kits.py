@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from simulator.programs.starter_kit import BUILD, PROGRAM, write_kit
+from simulator.scenarios.exercises.starter_kit import BUILD, PROGRAM, write_kit
 
 TOOLS = {"python": "python3", "javascript": "node", "go": "go", "rust": "rustc"}
 PROBES = {

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from simulator.programs.starter_kit import LANGUAGES, kit_files, write_kit
+from simulator.scenarios.exercises.starter_kit import LANGUAGES, kit_files, write_kit
 from tests.maelstrom.kits import built
 
 pytestmark = pytest.mark.proof

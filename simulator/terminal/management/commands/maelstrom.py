@@ -18,9 +18,9 @@ from simulator.programs.host import Logging
 from simulator.programs.recorded_run import RecordedRun
 from simulator.programs.replay import Replayed, replay
 from simulator.programs.runner import Trial, run_test, same_faults
-from simulator.programs.starter_kit import BUILD, LANGUAGES, PROGRAM, write_kit
 from simulator.python_api.errors import DistvizError
 from simulator.runs import Mistake
+from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM, write_kit
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.browser import show
 from simulator.terminal.command import TerminalCommand

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from simulator.programs.kit_steps import STEPS, Step
+from simulator.scenarios.exercises.kit_steps import STEPS, Step
 
 KIT = Path(__file__).parent / "kit"
 LANGUAGES = ("python", "javascript", "go", "rust")
