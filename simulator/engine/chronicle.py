@@ -62,8 +62,8 @@ class Chronicle:
 
     def __init__(self, system):
         """system: the facts of a registered System of the actor kernel."""
-        self._kinds = [kind.__name__ for kind in system.messages]
-        self._fields = [kind._fields for kind in system.messages]
+        self._classes = system.messages  # a program's grow as it runs
+        self.has_disks = not system.replays_program  # otherwise a `write` is a step of the test's schedule
         self._timers = list(system.timers)
         self.nodes: dict[str, str] = {}
         self._ids: list[str] = []
@@ -122,7 +122,7 @@ class Chronicle:
         what = self._what[number]
         kind, src, body = "", "", {}
         if what == MESSAGE:
-            kind, src, body = self._kinds[self._kind[number]], self._name(self._src[number]), self._body(number)
+            kind, src, body = self._classes[self._kind[number]].__name__, self._name(self._src[number]), self._body(number)
         elif what == TIMER:
             kind = self._timers[self._kind[number]]
             body = {"about": self._abouts[number]} if self._abouts.get(number) is not None else {}
@@ -138,16 +138,16 @@ class Chronicle:
         """Every event that was handled, oldest first."""
         return map(self.event, self.order)
 
-    def messages(self) -> Iterable[Message]:
-        """Every message, in the order of sending."""
+    def messages(self, without: tuple[int, ...] = ()) -> Iterable[Message]:
+        """Every message, in the order of sending. `without`: the fates to leave out."""
         for number, what in enumerate(self._what):
-            if what == MESSAGE:
+            if what == MESSAGE and self._fate[number] not in without:
                 yield self.message(number)
 
     def message(self, number: int) -> Message:
         """One message."""
         return Message(number, self._sent[number], self._at[number], self._name(self._src[number]), self._name(self._dst[number]),
-                       self._kinds[self._kind[number]], self._fate[number], self.cause(number), self._body(number))
+                       self._classes[self._kind[number]].__name__, self._fate[number], self.cause(number), self._body(number))
 
     def pending_timers(self) -> list[tuple[int, int, str, str]]:
         """(number, due_ns, node, name) of timers that are set, in the order of setting."""
@@ -158,7 +158,7 @@ class Chronicle:
         return "" if index == OUTSIDE else self._ids[index]
 
     def _body(self, number: int) -> dict:
-        return dict(zip(self._fields[self._kind[number]], self._bodies.get(number, ()), strict=False))
+        return dict(zip(self._classes[self._kind[number]]._fields, self._bodies.get(number, ()), strict=False))
 
     # Gathering
 

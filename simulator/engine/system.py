@@ -96,6 +96,7 @@ class System:
     plain_values: whether no field or note ever holds an Enum, NaN or infinity, and no handler deletes a field. The trace is then
                 recorded and hashed faster (engine/fast_json.py).
     named_nodes: whether the ids of its nodes are free names instead of <role>-<n>. It cannot have `joins` then.
+    replays_program: whether a run replays the recording of a user's program, which fixes its options, seed and actions.
     cache:      what the kernel works out once for all runs.
     """
 
@@ -153,6 +154,7 @@ class System:
     ignored_settings: Callable | None = None
     output: Callable | None = None
     named_nodes: bool = False
+    replays_program: bool = False
     cache: dict = field(default_factory=dict, init=False, repr=False, compare=False)
 
     def __repr__(self) -> str:

@@ -55,7 +55,7 @@ def maelstrom_system(key: str, title: str, launch: Callable[[Config], Programs] 
         sources=(f"{MAELSTROM}: the protocol, workloads and services (Kingsbury, jepsen.io)",), modelled=MODELLED, left_out=LEFT_OUT,
         kernel="actors", cast=endpoints.cast, timers=endpoints.TIMERS, properties=_properties(), performs=PERFORMS, metrics=_metrics,
         measures=(*MEASURES, *(Measure(f"metrics.{name}", better=-1) for name in ("msgs_per_op", "stable_median_ms", "stable_max_ms"))),
-        output=_output, check_nodes=False, named_nodes=True)
+        output=_output, check_nodes=False, named_nodes=True, replays_program=launch is None)
     return system
 
 

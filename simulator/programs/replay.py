@@ -44,7 +44,7 @@ def replay(recorded: RecordedRun, with_trace: bool) -> Replayed:
         if with_trace:
             stage_process.start()  # it loads Django meanwhile
             try:
-                lane = play_lane(Scenario(Inputs(document, recordings)))  # type: ignore[arg-type]
+                lane = play_lane(Scenario(Inputs(document, programs=recordings)))
                 return Replayed(recorded, lane.summary, lane.told or [], lane)
             except DistvizError:
                 pass

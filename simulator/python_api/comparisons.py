@@ -10,7 +10,7 @@ from simulator.python_api import display
 from simulator.python_api.arguments import ActionLike, Options, check_progress
 from simulator.python_api.errors import DistvizError, user_errors
 from simulator.python_api.runs import Run, simulate
-from simulator.python_api.scenarios import Scenario, Source, load_scenario
+from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.tables import Table
 from simulator.scenarios.document import ScenarioDocument
 
@@ -124,7 +124,7 @@ def compare(scenario: Source, lanes: Sequence[str] | Mapping[str, Options] | Non
     The other arguments apply to all lanes, as in `load_scenario`.
     """
     check_progress(progress)
-    suggested = load_scenario(scenario)
+    suggested = variable(load_scenario(scenario))
     base = load_scenario(suggested, options, seed=seed, actions=actions, objective=objective)
     variants = {label: _lane(base, label, changes) for label, changes in _lanes(suggested, lanes).items()}
     total_ns = sum(variant.document.duration_ns for variant in variants.values())

@@ -13,7 +13,7 @@ from simulator.python_api.experiment_axes import expanded_axis
 from simulator.python_api.experiment_results import Experiment
 from simulator.python_api.experiment_runner import LocalExperiment, run_experiment
 from simulator.python_api.pool import Progress
-from simulator.python_api.scenarios import Scenario, Source, load_scenario
+from simulator.python_api.scenarios import Scenario, Source, load_scenario, variable
 from simulator.python_api.tables import flattened
 from simulator.runs.experiments.kinds import kind_of
 from simulator.scenarios.document import ScenarioDocument
@@ -82,7 +82,7 @@ def _load(scenario: Source, options: Options | None, objective: str | Mapping[st
         more["objective"], objective = objective, None
     if options is None or isinstance(options, Mapping):  # load_scenario rejects anything else
         options = {**(options or {}), **more}
-    return load_scenario(scenario, options, objective=objective, actions=actions)
+    return variable(load_scenario(scenario, options, objective=objective, actions=actions))
 
 
 def _listed(axes: Axes) -> list[Axis]:

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterator, Sequence
 from math import isnan
 
-from simulator.engine.causality import Causality
 from simulator.engine.chronicle import Chronicle
 from simulator.engine.system import System
 from simulator.python_api.errors import DistvizError
@@ -32,10 +31,12 @@ def explanation(playing: Playing, facts: System, invariant: str) -> Table:
             raise DistvizError(f"The violation is too late in the run: only the first {MAX_EXPLAINED_EVENTS:,} events can be explained.")
         return False
 
+    from simulator.runs.program_runs.causality import causality_of
+
     story = playing.story(check_length)
     breach = next(row for row in story.breaches if row["property"] == invariant)
     watched = next(prop.watch for prop in facts.properties if prop.key == invariant)
-    reasons = Causality(story, facts.times, facts.story).why_broken(breach, watched)
+    reasons = causality_of(story, facts, playing.summary() if facts.replays_program else None).why_broken(breach, watched)
     return Table.from_rows({"at_s": reason.at_ns / 1e9, "node": reason.node,
                             "event": " ".join(told({"template": template, "values": values}) for template, values in reason.said)}
                            for reason in reasons)
@@ -61,6 +62,8 @@ def _with_latency(playing: Playing, table: str) -> Table:
 
 
 def _messages(playing: Playing, facts: System) -> Table:
+    if facts.replays_program:
+        return Table.from_blocks(playing.messages())
     fields = {kind.__name__: getattr(kind, "_fields", ()) for kind in facts.messages}
 
     def blocks() -> Iterator[dict[str, Sequence[object]]]:

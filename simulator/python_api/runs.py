@@ -75,7 +75,12 @@ class Run(Outcome):
 
     @property
     def ok(self) -> bool:
-        """Whether no invariant was violated and, where there is a request load, it was sustained and met its SLO."""
+        """Whether no invariant was violated and, where there is a request load, it was sustained and met its SLO.
+
+        The test of a recorded program must also have a verdict.
+        """
+        if self._undecided():
+            return False
         slo = cast(Row | None, self.summary.get("objective"))
         return not self.violations and self.summary.get("served") is not False and (slo is None or slo["met"] is True)
 
@@ -84,6 +89,7 @@ class Run(Outcome):
         """The result in one to three sentences."""
         summary, slo = self.summary, cast(Row | None, self.summary.get("objective"))
         sentences = [f"Invariant {violation}" for violation in self.violations[:1]]
+        sentences += self._undecided()
         if "service" in summary:
             sentences.append(str(summary["stability" if summary["stable"] is False else "service"]))
         if slo:
@@ -179,6 +185,15 @@ class Run(Outcome):
         stage = display.inline_stage(self.html, self.scenario.document.facts.kernel, cast(int, self.summary["events"]))
         return display.as_html(self.verdict, self._notes()) + stage
 
+    def _undecided(self) -> list[str]:
+        """The reason, if this is the test of a program and it has no verdict."""
+        if not self.scenario.document.facts.replays_program:
+            return []
+        from simulator.runs.program_runs.verdicts import undecided_reason
+
+        reason = undecided_reason(self.summary)
+        return [str(reason)] if reason else []
+
     def _notes(self) -> list[str]:
         prediction = cast(Row | None, self.summary.get("prediction"))
         return [*(f"Invariant {violation}" for violation in self.violations[1:]), *([str(prediction["sentence"])] if prediction else []),
@@ -212,4 +227,4 @@ def simulate(scenario: Source, options: Options | None = None, *, seed: int | No
 
 def _prepare(scenario: Scenario) -> play.Playing:
     with compile_on_demand():
-        return play.prepare(scenario.document, scenario.seed, scenario.journal, scenario.recordings)
+        return play.prepare(scenario.document, scenario.seed, scenario.journal, scenario.inputs.replayed)

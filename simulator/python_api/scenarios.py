@@ -24,6 +24,7 @@ from simulator.scenarios.default_scenario import default_scenario
 from simulator.scenarios.document import FORMAT, ScenarioDocument, bare, in_language, parse
 from simulator.scenarios.files import builtin_files
 from simulator.scenarios.mistake import Mistake
+from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.spelling import did_you_mean
 
 if TYPE_CHECKING:
@@ -139,6 +140,13 @@ def load_scenario(scenario: Source, options: Options | None = None, *, seed: int
     changes = {pair.partition("=")[0]: pair for pair in (*(scenario.changes if isinstance(scenario, Scenario) else ()), *pairs)}
     of_system = tuple(pair for path, pair in changes.items() if path.partition(".")[0] in ("config", *document.config))
     return Scenario(replace(inputs, document=document), of_system)
+
+
+def variable(scenario: Scenario) -> Scenario:
+    """`scenario`, if other options or seeds can be run. Raises DistvizError for the recording of a program."""
+    with user_errors():
+        refuse_program(scenario.document)
+    return scenario
 
 
 def load_systems(path: str | os.PathLike[str]) -> list[str]:

@@ -108,7 +108,7 @@ def play_lane(scenario: "Scenario", label: str = "", max_bytes: int = MAX_TRACE_
 
     document = scenario.document
     with compile_on_demand():
-        playing = play.prepare(document, scenario.seed, scenario.journal, scenario.recordings)
+        playing = play.prepare(document, scenario.seed, scenario.journal, scenario.inputs.replayed)
     payloads, size = [], 0
     for segment in playing.segments():
         payloads.append(codec.pack(segment))
@@ -119,12 +119,13 @@ def play_lane(scenario: "Scenario", label: str = "", max_bytes: int = MAX_TRACE_
     return Lane(
         document=document.document(), seed=scenario.seed, journal=[action.document() for action in scenario.journal], label=label,
         plan=playing.plan, payloads=payloads, summary=playing.summary() | _provenance(scenario),
-        told=playing.told if checked else None, quorums=playing.quorums if checked else None)
+        told=playing.told if checked else None, quorums=playing.quorums if checked else None,
+        programs=scenario.inputs.replayed if document.facts.replays_program else {})
 
 
 def _provenance(scenario: "Scenario") -> dict[str, object]:
     """How the replayed log was read, without the fields that quote its lines: the file may be shared."""
-    for key in () if scenario.document.facts.named_nodes else scenario.document.recordings():
+    for key in () if scenario.document.facts.replays_program else scenario.document.recordings():
         from simulator.importers import logs
 
         reading = logs.provenance(scenario.recordings[key])

@@ -9,13 +9,12 @@ from uuid import UUID
 from django.http import HttpResponseNotFound
 from django.urls import path
 
-from simulator.judges.consistency.history import of_rows
 from simulator.python_api.notebook_systems import import_systems
 from simulator.python_api.stage_request import JsonObject, Lane, Request
 from simulator.runs.advice.summary import advice_for
 from simulator.runs.course.live import EPOCH
 from simulator.runs.custom_systems import folder
-from simulator.runs.histories.verdicts import verdicts_on
+from simulator.runs.histories.verdicts import verdicts_of
 from simulator.runs.models import Comparison, Recording, Run, State
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.runs import worker
@@ -29,6 +28,8 @@ ZLIB_LEVEL = 4
 """The server's level 9 takes several times as long for a slightly smaller file."""
 MAX_EXPLAINED_EVENTS = 50_000
 """Explanations need another simulation, so a longer run gets them only if it has a violation."""
+MAX_PROGRAM_EVENTS = {False: 20_000, True: 150_000}
+"""The same for a recorded program, by whether it has a violation. Every test writes this file, wanted or not."""
 
 urlpatterns = [
     path("runs/<uuid:id>/", HttpResponseNotFound, name="run"),
@@ -48,8 +49,8 @@ def page(request: Request) -> str:
     max_bytes = html_file.MAX_BLOCKS // len(runs)
     blocks = [bundle_payloads(lane.payloads.copy, max_bytes, ZLIB_LEVEL).block for lane in request.lanes]
     beats_ns = [int(str(beat["at_ns"])) for beat in stage_beats(runs, comparison, display.ANONYMOUS)]
-    explanations = [_explanations(run, beats_ns) for run in runs]
-    verdicts = [_verdicts(lane) for lane in request.lanes]
+    explanations = [_explanations(run, lane, beats_ns) for run, lane in zip(runs, request.lanes, strict=True)]
+    verdicts = [_verdicts(run, lane) for run, lane in zip(runs, request.lanes, strict=True)]
     return html_file.assemble(comparison or runs[0], runs, "", blocks, (explanations, verdicts), request.at_ns)
 
 
@@ -72,7 +73,7 @@ def _run(lane: Lane, number: int) -> Run:
         lane=number, lane_title=lane.label, engine_version=folder.engine_of(lane.document), digest=digest,
         duration_ns=lane.plan.duration_ns, window_ns=lane.plan.window_ns, sample_ns=lane.plan.sample_ns,
         segment_count=len(lane.payloads), progress_ns=lane.plan.duration_ns)
-    flags = worker.flagged(run, cast(Playing, lane))  # it reads only `told` and `quorums`
+    flags = worker.flagged(run, cast(Playing, lane), lane.summary)  # it reads only `told` and `quorums`
     run.summary = lane.summary | flags | advice_for(run)
     _unredacted(run)
     return run
@@ -92,15 +93,14 @@ def _unredacted(item: Run | Comparison) -> None:
     item.__dict__.update(secret=None, recordings_of=[Recording(visibility=Visibility.PUBLIC)])
 
 
-def _explanations(run: Run, beats_ns: list[int]) -> list[JsonObject]:
-    if run.document["config"].get("recording"):
-        return []
-    wanted = run.summary.get("breaches") or run.summary["events"] <= MAX_EXPLAINED_EVENTS
-    return explanations_of_unsaved(run, beats_ns) if wanted else []
+def _explanations(run: Run, lane: Lane, beats_ns: list[int]) -> list[JsonObject]:
+    events, violated = run.summary["events"], bool(run.summary.get("breaches"))
+    wanted = events <= MAX_PROGRAM_EVENTS[violated] if lane.programs else violated or events <= MAX_EXPLAINED_EVENTS
+    return explanations_of_unsaved(run, beats_ns, lane.programs) if wanted else []
 
 
-def _verdicts(lane: Lane) -> JsonObject | None:
-    return None if lane.told is None else verdicts_on(of_rows(lane.told))
+def _verdicts(run: Run, lane: Lane) -> JsonObject | None:
+    return None if lane.told is None else verdicts_of(run, lane.told.copy)
 
 
 def _id(*parts: object) -> UUID:

@@ -1,5 +1,6 @@
 """The data that the rendering process needs for one stage."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -10,7 +11,10 @@ JsonObject = dict[str, object]
 
 @dataclass(frozen=True, slots=True)
 class Lane:
-    """A finished run. `payloads` are its segments (runs/codec.py). `told` is its client history, or None if no checker applies."""
+    """A finished run. `payloads` are its segments (runs/codec.py). `told` is its client history, or None if no checker applies.
+
+    `programs` has the recording of a program by its key, with which events are explained.
+    """
 
     document: JsonObject
     seed: int
@@ -21,6 +25,7 @@ class Lane:
     summary: JsonObject
     told: list[JsonObject] | None
     quorums: object
+    programs: Mapping[str, object]
 
 
 @dataclass(frozen=True, slots=True)

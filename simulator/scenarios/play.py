@@ -12,6 +12,7 @@ from simulator.engine.words import N_
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.document import FORMAT, MAX_SEED, ScenarioDocument
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.program_replay import check_unchanged, recording_of
 from simulator.scenarios.replayed import replayed
 from simulator.scenarios.size import check_size
 
@@ -125,12 +126,16 @@ class Playing:
         In the order in which they were settled; those still on their way at the end come last.
         """
         self._simulation.recording.at_most = None
-        names = [kind.__name__ for kind in self._simulation.facts.messages]
+        facts = self._simulation.facts
         nodes: list[str] = []
         for segment in self.segments():
             nodes = [node["id"] for node in segment.keyframe["nodes"]] + [row["node"]["id"] for row in segment.tables["joined"]]
             last = segment.until_ns == self.plan.duration_ns
-            yield _settled(segment.tables, names, nodes, last)
+            tables = segment.tables
+            if facts.replays_program:  # its kinds appear as it runs, and one type may have several sets of fields
+                pairs = zip(tables["messages"]["kind"], tables["bodies"], strict=True)
+                tables = tables | {"bodies": [dict(zip(facts.messages[kind]._fields, body, strict=True)) for kind, body in pairs]}
+            yield _settled(tables, [kind.__name__ for kind in facts.messages], nodes, last)
 
     def operations(self) -> list[dict]:
         """Run to the end and return every operation of the clients, in the order of invocation; once only."""
@@ -228,11 +233,14 @@ def prepare(document: ScenarioDocument, seed: int | None = None, journal: Iterab
     times are equal. inputs: {recording key: Recording}; Mistake where one that the Config names is missing.
     keep: False where only the numbers are wanted: nothing is kept for a viewer, Segments are empty.
     """
+    program = recording_of(document, inputs or {}) if document.facts.replays_program else None
     inputs = {key: _recording(key, inputs or {}) for key in document.recordings()}
     seed = document.seed if seed is None else _seed(seed)
     deeds = _merged(document, journal)
     cut = plan(document.duration_ns)
     actions = [action for _field, action in deeds]
+    if program:
+        check_unchanged(document, seed, actions, program)
     about = header(document, seed, actions, inputs)
     simulation = _built(document, seed, cut, actions, inputs, about, keep)
     return Playing(simulation, deeds, cut, about=about, chancy=document.facts.kernel == "actors")

@@ -17,7 +17,7 @@ if TYPE_CHECKING:  # recordings need NumPy, which a protocol's run does not load
 def replayed(document: ScenarioDocument, inputs: Mapping[str, "Recording"], seed: int,
              actions: Iterable[Action]) -> dict[str, "Recording"]:
     """The recordings by key, each covering the time that a run with `actions` will replay."""
-    if not document.replays() or document.facts.named_nodes:  # a program's recording is replayed unchanged
+    if not document.replays() or document.facts.replays_program:
         return dict(inputs)
     from simulator.scenarios.recordings.resampling import taken
 

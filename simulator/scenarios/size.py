@@ -59,7 +59,7 @@ def _times_as_many(document, inputs: Mapping) -> float:
     """By how much the way in which the Config replays a Recording changes the number of its requests."""
     factor = 1.0
     for key, how in document.replays().items():
-        if key in inputs and not document.facts.named_nodes:
+        if key in inputs and not document.facts.replays_program:
             from simulator.scenarios.recordings.resampling import expected_requests  # imports NumPy
 
             until_ns = round(document.duration_ns * how.get("speed_up", 1.0))

@@ -46,10 +46,10 @@ def _output(scenario: str, seed: int | None, pairs: list[str], wants_json: bool,
     from simulator.runs.management.simulation_inputs import Options, read_inputs
 
     inputs = read_inputs(Options(scenario, pairs=pairs, seed=seed))
-    summary, refused = run(inputs, progress)
+    summary, details = run(inputs, progress)
     advice, screen = advice_for(inputs), Screen.of(sys.stdout)
     if wants_json:
         return as_json(inputs, summary, advice)
     if not screen.is_terminal:
         return as_lines(summary, advice)
-    return report(screen, {"scenario": scenario, "seed": seed, "pairs": pairs}, inputs, summary, advice, refused)
+    return report(screen, {"scenario": scenario, "seed": seed, "pairs": pairs}, inputs, summary, advice, details)

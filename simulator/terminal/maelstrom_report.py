@@ -8,8 +8,7 @@ from simulator.maelstrom.problems import STDERR
 from simulator.maelstrom.results import PROGRESS, PROTOCOL
 from simulator.maelstrom.values import Json, excerpt
 from simulator.programs.replay import Replayed
-from simulator.runs.histories.sentences import sentence
-from simulator.scenarios.mistake import counted
+from simulator.scenarios.mistake import counted, restored
 from simulator.terminal.fields import Fields
 from simulator.terminal.page import Figure, Page, Styled, Tone
 from simulator.terminal.run_report import action_text
@@ -75,7 +74,7 @@ def write_actions(page: Page, title: str, actions: list[Fields]) -> None:
 
 
 def _message(row: Fields) -> str:
-    return str(sentence(row.text("template"), row.part("values").raw))
+    return str(restored({"template": row.text("template"), "values": row.part("values").raw}))
 
 
 def _counterexample(replayed: Replayed, check: Fields) -> list[dict[str, object]]:

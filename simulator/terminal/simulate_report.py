@@ -1,7 +1,7 @@
 """The run of `simulate` with its progress bar, and its report for terminals. Does not import Django."""
 
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from simulator.runs.management.simulation_text import Summary
 from simulator.terminal.process import INPUT_OPTIONS, command_line, flags
@@ -13,30 +13,39 @@ if TYPE_CHECKING:
     from simulator.runs.management.simulation_advice import Advice
     from simulator.runs.management.simulation_inputs import Inputs
 
-Refused = list[tuple["Action", str]]
-"""The actions that were not performed, each with the reason."""
+
+class Details(NamedTuple):
+    """What the report shows besides the summary: the actions that were not performed, with the reasons, and a program's history."""
+
+    refused: list[tuple["Action", str]]
+    history: list[dict[str, object]]
 
 
-def run(inputs: "Inputs", progress: Progress) -> tuple[Summary, Refused]:
+def run(inputs: "Inputs", progress: Progress) -> tuple[Summary, Details]:
     """Run the scenario to its end."""
     from simulator.scenarios import play
 
-    playing = play.prepare(inputs.document, inputs.seed, inputs.journal, inputs.recordings)
+    playing = play.prepare(inputs.document, inputs.seed, inputs.journal, inputs.replayed)
     update = progress.step("Simulating")
     summary = play.finish(playing, (lambda: update(playing.now_ns, playing.plan.duration_ns)) if update else None)
     progress.step("Computing intervals")
-    return summary, playing.skipped
+    return summary, Details(playing.skipped, playing.told if inputs.programs else [])
 
 
-def report(screen: Screen, options: Mapping[str, object], inputs: "Inputs", summary: Summary, advice: "Advice", refused: Refused) -> str:
+def report(screen: Screen, options: Mapping[str, object], inputs: "Inputs", summary: Summary, advice: "Advice", details: Details) -> str:
     """The verdict, the tables, and the commands to try next. `options` is the command line."""
     from simulator.terminal.fields import Fields
     from simulator.terminal.page import Page
     from simulator.terminal.run_report import write_ending, write_run
 
     page, seed = Page(screen), inputs.document.seed if inputs.seed is None else inputs.seed
+    for recording in inputs.programs.values():
+        from simulator.terminal.recorded_program_report import write_recorded
+
+        write_recorded(page, recording, summary, details.history, _next(options, inputs, bool(summary.get("breaches"))))
+        return page.render()
     notes = Fields(vars(advice) | {"overridden": inputs.overridden})
-    verdict = write_run(page, inputs.document, seed, Fields(summary), notes, refused)
+    verdict = write_run(page, inputs.document, seed, Fields(summary), notes, details.refused)
     write_ending(page, verdict, _next(options, inputs, bool(summary.get("breaches"))))
     return page.render()
 
@@ -47,7 +56,10 @@ def _next(options: Mapping[str, object], inputs: "Inputs", violated: bool) -> It
     if not options.get("open"):
         purpose = "See the violation and its causes in the browser:" if violated else "Play this run in the browser:"
         yield purpose, command_line(["simulate", *same, "--open"])
-    if inputs.log or inputs.setup or inputs.journal or not scenario:
+    if inputs.programs and scenario != ["-"]:
+        again = ["maelstrom", "again", "--run", *scenario, "--bin", "PROGRAM"]
+        yield "Run your program with the same options and faults:", command_line(again)
+    if inputs.log or inputs.setup or inputs.journal or inputs.programs or not scenario:
         return
     if facts.kernel == "actors" and not facts.compiled and any(check.always for check in facts.properties):
         hunt = ["hunt", *scenario, *flags(options, "pairs", "systems")]

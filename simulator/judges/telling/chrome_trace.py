@@ -43,8 +43,14 @@ def events(story: Chronicle) -> Iterator[dict]:
         elif message.fate != DELIVERED and message.src:
             yield _instant(f"{message.kind} to {message.dst}: {FATES[message.fate]}", message.sent_ns, threads[message.src], "lost")
     for breach in story.breaches:
-        yield _instant(breach["template"].format(**breach["values"]), breach["at_ns"], threads[breach["node"]], "breach", "g")
+        yield _instant(_filled(breach), breach["at_ns"], threads[breach["node"]], "breach", "g")
     yield from _bands(story, threads)
+
+
+def _filled(sentence: dict) -> str:
+    """A value may be a sentence too."""
+    return sentence["template"].format(**{name: _filled(value) if isinstance(value, dict) and "template" in value else value
+                                          for name, value in sentence["values"].items()})
 
 
 def _threads(story: Chronicle) -> dict[str, dict]:

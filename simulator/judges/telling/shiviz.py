@@ -36,7 +36,7 @@ def _host(node: str) -> str:
 def sentence(story: Chronicle, event: Event) -> str:
     """What happened, in English and in one line: with the time in ms, fields that changed, and what was noted."""
     heads = {"deliver": f"got {_called(event)} from {event.src}", "timer": f"timer {_called(event)}", "start": "starts",
-             "action": f"Action {_called(event)}", "write": "disk write completed"}
+             "action": f"Action {_called(event)}", "write": "disk write completed" if story.has_disks else "scheduled step"}
     parts = [f"{event.at_ns / 1e6:.3f} ms {heads[event.what]}"]
     parts += [f"{name} = {told(value)}" for name, value in story.changes.get(event.id, ())]
     parts += [note["template"].format(**note["values"]) for note in story.notes.get(event.id, ())]

@@ -1,6 +1,6 @@
 """Converts the clients' records for distviz's checkers, and adds the nodes and values to the checkers' sentences."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from simulator.engine.words import N_
@@ -11,6 +11,8 @@ from simulator.maelstrom.workloads.base import Record
 
 MAX_LISTED = 6
 """The number of operations that a sentence lists."""
+NOUNS = {"key": (N_("key {number}"), N_("Key {number}")), "partition": (N_("partition {number}"), N_("Partition {number}"))}
+"""By placeholder: within a sentence, and at its start."""
 
 
 def history_of(records: Sequence[Record]) -> History:
@@ -52,14 +54,12 @@ def with_operations(verdict: Verdict, records: Sequence[Record], notation: Calla
     if verdict.verdict != NO:
         return verdict
     values = {name: value if isinstance(value, dict) else shortened(value) for name, value in verdict.values.items()}
-    verdict = replace(verdict, values=values, key=verdict.key and verdict.key[:MAX_TEXT])
+    verdict = replace(verdict, values=_with_nouns(verdict.template, values), key=verdict.key and verdict.key[:MAX_TEXT])
     if not verdict.conflict:
         return verdict
     listed = [notation(records[number]) for number in sorted(verdict.conflict)[-MAX_LISTED:]]
     omitted = ["…"] if len(verdict.conflict) > MAX_LISTED else []
-    # The sentence about a key begins with its name, which here is a bare number.
-    template = N_("{sentence} Operations: {operations}.") if verdict.key is None else N_("Key {sentence} Operations: {operations}.")
-    return extended(verdict, template, operations="; ".join([*omitted, *listed]))
+    return extended(verdict, N_("{sentence} Operations: {operations}."), operations="; ".join([*omitted, *listed]))
 
 
 def call_notation(record: Record) -> str:
@@ -70,3 +70,15 @@ def call_notation(record: Record) -> str:
     else:
         result = f" → {excerpt(record.result, 60)}" if record.result is not None or record.f == "read" else ""
     return f"{record.client}@{record.node} {record.f}{argument}{result}"
+
+
+def _with_nouns(template: str, values: Mapping[str, object]) -> dict[str, object]:
+    """The checkers' sentences expect keys with names, but here they are bare numbers."""
+    def named(name: str, value: object) -> object:
+        if isinstance(value, dict) and "template" in value:
+            return value | {"values": _with_nouns(value["template"], value["values"])}
+        if name in NOUNS and isinstance(value, str) and value.isdecimal() and f"{name} {{{name}}}" not in template.lower():
+            return {"template": NOUNS[name][template.startswith(f"{{{name}}}")], "values": {"number": value}}
+        return value
+
+    return {name: named(name, value) for name, value in values.items()}

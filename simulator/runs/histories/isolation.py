@@ -37,10 +37,11 @@ def levels(history: History, models: Sequence[str] = MODELS, share: int = 1) -> 
         row = verdict.row()
         text = sentence(row.pop("template"), row.pop("values"))
         rows.append({"model": row["model"], "title": Phrase(LEVELS[row["model"]]), "verdict": row["verdict"], "sentence": text} | row)
-    return {"verdicts": rows, "isolation": [_anomaly(anomaly, result.counts.get(anomaly.name, 1)) for anomaly in result.anomalies]}
+    return {"verdicts": rows, "isolation": [anomaly_row(anomaly, result.counts.get(anomaly.name, 1)) for anomaly in result.anomalies]}
 
 
-def _anomaly(anomaly: Anomaly, count: int) -> dict[str, object]:
+def anomaly_row(anomaly: Anomaly, count: int) -> dict[str, object]:
+    """An anomaly that was found `count` times, with the steps of its cycle."""
     return {"name": anomaly.name, "title": Phrase(anomaly.title or TITLES[anomaly.name]),
             "sentence": sentence(anomaly.template, anomaly.values),
             "count": max(1, count),

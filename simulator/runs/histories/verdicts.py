@@ -1,6 +1,6 @@
 """Judges Histories: of a file that somebody brings, or of what the clients of a Run saw."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING
 from uuid import UUID
 
@@ -141,8 +141,19 @@ def prepare(run: "Run") -> History:
 
 def _verdicts(run_id: UUID) -> dict:
     from simulator.runs.models import Run
+    from simulator.runs.runs.presentation import operations
 
-    return verdicts_on(prepare(Run.objects.get(pk=run_id)))
+    run = Run.objects.get(pk=run_id)
+    return verdicts_of(run, lambda: operations(run))
+
+
+def verdicts_of(run: "Run", operations: Callable[[], list[dict]]) -> dict:
+    """`verdicts` for a finished run, which need not be stored. A program is held to its workload's checks, not to every model."""
+    if not system_named(run.document["system"]).replays_program:
+        return verdicts_on(of_rows(operations()))
+    from simulator.runs.program_runs.verdicts import program_verdicts
+
+    return program_verdicts(run.document["config"]["workload"], run.summary, operations)
 
 
 def verdicts_on(history: History) -> dict:

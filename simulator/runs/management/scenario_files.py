@@ -28,11 +28,17 @@ def check_name(name: str, own_keys: Iterable[str] = ()) -> None:
     if name == "-" or "/" in name or name.endswith(".json") or Path(name).exists():
         return
     keys = sorted({*builtin_files(), *own_keys})
-    if name not in keys and name.replace("-", "_") not in (systems := installed_systems()):
+    if name not in keys and name.replace("-", "_") not in (systems := installed_systems()) and not _is_unlisted(name):
         keys += [key for key in systems if key not in keys]
         similar = get_close_matches(name, keys)
         hint = f"\nDid you mean {' or '.join(similar)}?" if similar else ""
         raise command_error(f"{name} is neither a file nor the key of a built-in scenario. The keys are: {', '.join(keys)}.{hint}")
+
+
+def _is_unlisted(name: str) -> bool:
+    from simulator.engine.system import UNLISTED_MODULES
+
+    return name in UNLISTED_MODULES
 
 
 def document_in(name: str) -> dict[str, object]:

@@ -23,6 +23,7 @@ from simulator.scenarios.spelling import did_you_mean
 
 if TYPE_CHECKING:  # the importers load NumPy and two systems, so they are imported only for the options that need them
     from simulator.importers import logs, proxies
+    from simulator.maelstrom.recording import ProgramRecording
 
 LOAD_BALANCER = "load_balancer"
 
@@ -51,6 +52,7 @@ class Inputs:
     """A scenario that is ready to run. `log` and `setup` are the parsed --recording and --proxy-config.
 
     overridden: whether --set or --servers was given. one_group: whether --set changed the count of one of several groups.
+    programs: the recording of a program, by its key. `recordings` has only logs.
     """
 
     document: ScenarioDocument
@@ -62,6 +64,12 @@ class Inputs:
     preset: str | None = None
     overridden: bool = False
     one_group: bool = False
+    programs: Mapping[str, ProgramRecording] = field(default_factory=dict)
+
+    @property
+    def replayed(self) -> dict[str, logs.Recording | ProgramRecording]:
+        """The recordings of both kinds, for `play.prepare`."""
+        return {**self.recordings, **self.programs}
 
 
 def read_inputs(options: Options) -> Inputs:
@@ -101,7 +109,7 @@ def combined(options: Options, base: Inputs | None, log: logs.Recording | None, 
         document = parse(document.document() | {"objective": parse_slo(options.objective, "--objective")})
     actions = checked_journal(document, [action.document() for action in before.journal])
     return Inputs(document, recordings, actions, before.seed if options.seed is None else options.seed, log, setup,
-                  options.preset or before.preset, changed or before.overridden, one_group or before.one_group)
+                  options.preset or before.preset, changed or before.overridden, one_group or before.one_group, before.programs)
 
 
 def named_inputs(name: str) -> Inputs:
@@ -117,7 +125,15 @@ def inputs_of(exported: dict[str, object]) -> Inputs:
     document = parse(scenario)
     if not isinstance(seed, int | None):
         raise command_error("seed must be an integer.")
+    if document.facts.replays_program:
+        return _of_program(exported, document, checked_journal(document, journal if isinstance(journal, list) else []), seed)
     return Inputs(document, recordings_in(exported), checked_journal(document, journal if isinstance(journal, list) else []), seed)
+
+
+def _of_program(exported: dict[str, object], document: ScenarioDocument, journal: Sequence[Action], seed: int | None) -> Inputs:
+    from simulator.runs.program_runs.exported import programs_in
+
+    return Inputs(document, {}, journal, seed, programs=programs_in(exported, document))
 
 
 def _overridden(document: ScenarioDocument, options: Options) -> ScenarioDocument:

@@ -1,6 +1,6 @@
 """Why something happened in a Run: computed again up to the event, and asked of the engine's causality."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
 from itertools import count
 from uuid import UUID
@@ -15,6 +15,7 @@ from simulator.runs import Mistake, Phrase
 from simulator.runs.jobs import web_jobs
 from simulator.runs.models import Run, State
 from simulator.runs.custom_systems.folder import engine_of
+from simulator.runs.program_runs.causality import causality_of
 from simulator.runs.runs.exports import STORY_EVENTS_AT_MOST
 from simulator.runs.runs.worker import prepare
 from simulator.runs.deduplication.single_flight import SingleFlight
@@ -26,6 +27,9 @@ KEPT = 4
 KEPT_EVENTS_AT_MOST = 200_000
 TOLD_AT_MOST, WALKED_AT_MOST = 300, 20_000_000
 """Explanations that are made beforehand for those who will not be able to ask; each may walk through the whole story, and all of them through so many events."""
+
+WALKED_FOR_A_PROGRAM = 1_000_000
+"""Lower, because every test writes an HTML file, and each of its log lines is a note."""
 
 AT_A_MOMENT = 8
 """Of these at most so many for each beat of the story."""
@@ -69,17 +73,17 @@ def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict]:
     return web_jobs.call(_explanations, run, list(moments_ns))
 
 
-def explanations_of_unsaved(run: Run, moments_ns: Iterable[int]) -> list[dict]:
+def explanations_of_unsaved(run: Run, moments_ns: Iterable[int], inputs: Mapping[str, object] | None = None) -> list[dict]:
     """`explanations` for a finished run that is not in the database. Empty if its events cannot be explained."""
     if system_named(run.document["system"]).kernel != "actors" or run.summary["events"] > STORY_EVENTS_AT_MOST:
         return []
-    causality = _told(run)
-    return [_explained(run, causality, event) for event in _notable(causality.story, moments_ns)]
+    causality = _told(run, inputs=inputs)
+    return [_explained(run, causality, event) for event in _notable(run, causality.story, moments_ns)]
 
 
 def _explanations(run: Run, moments_ns: list[int]) -> list[dict]:
     causality = _causality(run, NOBODY)
-    return [_explained(run, causality, event) for event in _notable(causality.story, moments_ns)]
+    return [_explained(run, causality, event) for event in _notable(run, causality.story, moments_ns)]
 
 
 def in_words(explained: dict) -> dict:
@@ -103,10 +107,11 @@ def _explained(run: Run, causality: Causality, event: int) -> dict:
             "vector": causality.vector(number), "slice": reasons, "broken_rule": rule, "engine_version": engine_of(run.document)}
 
 
-def _notable(story: Chronicle, moments_ns: Iterable[int]) -> list[int]:
+def _notable(run: Run, story: Chronicle, moments_ns: Iterable[int]) -> list[int]:
     rows = [*story.breaches, *story.actions, *story.health]
     wanted = [row.get("event", NOBODY) for row in rows] + [event for at_ns in moments_ns for event in _learned(story, at_ns)] + list(story.notes)
-    return [event for event in dict.fromkeys(wanted) if story.knows(event)][:min(TOLD_AT_MOST, WALKED_AT_MOST // (len(story) + 1))]
+    walked = WALKED_FOR_A_PROGRAM if system_named(run.document["system"]).replays_program else WALKED_AT_MOST
+    return [event for event in dict.fromkeys(wanted) if story.knows(event)][:min(TOLD_AT_MOST, walked // (len(story) + 1))]
 
 
 def _learned(story: Chronicle, until_ns: int) -> list[int]:
@@ -154,13 +159,12 @@ def _kept(run_id: UUID) -> Causality:
     return _told(Run.objects.get(pk=run_id))
 
 
-def _told(run: Run, until: Callable[[Chronicle], bool] = lambda _story: False) -> Causality:
+def _told(run: Run, until: Callable[[Chronicle], bool] = lambda _story: False, inputs: Mapping[str, object] | None = None) -> Causality:
     """The causality of what is computed again; Mistake where an older engine computed `run`, and today's computes something else."""
-    playing = prepare(run)
+    playing = prepare(run, inputs)
     story = playing.story(until)
     if run.engine_version != engine_of(run.document) and playing.digest_of(run.engine_version, run.document["config"]) != run.digest:
         sentence = N_("This run was computed with engine version {older}, and version {version} gives a different result. Export the "
                       "run, import it again, and request the explanation on the imported run.")
         raise Mistake("run", Phrase(sentence, older=run.engine_version, version=engine_of(run.document)), status=409)
-    facts = system_named(run.document["system"])
-    return Causality(story, facts.times, facts.story)
+    return causality_of(story, system_named(run.document["system"]), run.summary)

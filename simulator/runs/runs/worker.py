@@ -6,7 +6,7 @@ protects a Run from a worker that dies is in the database; all that is lost is t
 """
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import datetime
 from functools import partial
 from uuid import UUID
@@ -30,6 +30,7 @@ from simulator.runs.jobs import notes
 from simulator.runs.scheduling.leased_work import LeaseHeartbeat, Limit, WorkCancelled, ending_on_error, lease
 from simulator.runs.models import Run, Segment, State
 from simulator.runs.custom_systems.folder import engine_of, check_loadable
+from simulator.runs.program_runs.verdicts import program_flags
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
 from simulator.runs.runs.identity import trace_key
@@ -156,11 +157,11 @@ def _judged(older: dict | None, playing: play.Playing) -> dict | None:
     return older | {"same": playing.digest_of(older["engine_version"], older["config"]) == older["digest"]}
 
 
-def prepare(run: Run) -> play.Playing:
-    """An execution of `run` from its beginning, set up."""
+def prepare(run: Run, inputs: Mapping[str, object] | None = None) -> play.Playing:
+    """An execution of `run` from its beginning, set up. inputs: its recordings, if they are not in the database."""
     check_loadable(run.document)
     document = parse(run.document)
-    playing = play.prepare(document, run.seed, [Action(**action) for action in run.journal], inputs_of(document))
+    playing = play.prepare(document, run.seed, [Action(**action) for action in run.journal], inputs or inputs_of(document))
     if run.engine_version != engine_of(run.document) or (run.older and run.older["digest"]):
         playing.spell_as_before()
     return playing
@@ -173,14 +174,17 @@ def final_summary(run: Run, playing: play.Playing) -> dict:
 
 def _measured(run: Run, playing: play.Playing) -> dict:
     """The part of a finished run's summary that needs no further simulation."""
-    return summary_for(run, playing.summary() | flagged(run, playing) | advice_for(run))
+    summary = playing.summary()
+    return summary_for(run, summary | flagged(run, playing, summary) | advice_for(run))
 
 
-def flagged(run: Run, playing: play.Playing) -> dict:
+def flagged(run: Run, playing: play.Playing, summary: dict | None = None) -> dict:
     """What the judges say of a Run whose clients have a history: {"flags", "staleness" where theory has something to say of it}."""
     facts = system_named(run.document["system"])
     if facts.kernel != "actors" or facts.unjudged:
         return {}
+    if facts.replays_program:
+        return {"flags": program_flags(run.document["config"]["workload"], summary or playing.summary(), lambda: playing.told)}
     history = of_rows(playing.told)
     known = playing.quorums and len(history.operations) <= OPERATIONS_AT_MOST
     return {"flags": flags(history)} | ({"staleness": staleness(history, playing.quorums)} if known else {})

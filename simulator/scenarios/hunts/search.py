@@ -27,6 +27,7 @@ from simulator.scenarios.hunts.seed_note import note_seed
 from simulator.scenarios.hunts.strategy import guided_options, nemesis_options_in
 from simulator.scenarios.hunts.unchecked import has_invariants, unchecked_seeds
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.size import expected_work
 
 EARLIEST_KEPT = 10
@@ -144,6 +145,7 @@ def with_nemesis(document: ScenarioDocument, overrides: dict | None = None) -> S
     Where the nemesis sleeps and `overrides` do not say how often it strikes, it strikes FAULTS_A_RUN times in
     a Run. Mistake where the system has no promises that could be broken.
     """
+    refuse_program(document)
     if document.facts.kernel != "actors":
         sentence = N_("system: {system} has no invariants to check.")
         raise Mistake("system", Phrase(sentence, system=document.system))

@@ -42,7 +42,8 @@ class VariantsShape(s.Serializer):
 class VerdictShape(s.Serializer):
     """The verdict for one model."""
 
-    model = s.ChoiceField(choices=(*MODELS, *LEVELS, *PROMISES))
+    model = s.CharField(help_text=N_("A consistency model, isolation level or delivery guarantee, or a check of a program's test."))
+    group = s.CharField(required=False, help_text=N_("For a recorded program: protocol, workload, progress, availability or targets."))
     title = s.CharField()
     verdict = s.ChoiceField(choices=ANSWERS)
     said = s.CharField(help_text=N_("A one-sentence explanation of the verdict."))
@@ -107,6 +108,7 @@ class VerdictsShape(s.Serializer):
     anomalies = AnomaliesShape()
     isolation = IsolationAnomaly(many=True, allow_null=True, help_text=N_(
         "Transaction anomalies, starting with those that violate the weakest model; null if the history has no transactions."))
+    workload = s.CharField(required=False, help_text=N_("For a recorded program: the workload whose checks these are."))
 
 
 class ClientOperation(s.Serializer):

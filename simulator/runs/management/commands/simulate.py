@@ -103,7 +103,7 @@ class Command(BaseCommand):
     def _simulate(self, inputs: "Inputs") -> dict:
         from simulator.scenarios import play
 
-        return play.simulate(inputs.document, inputs.seed, inputs.journal, inputs.recordings)
+        return play.simulate(inputs.document, inputs.seed, inputs.journal, inputs.replayed)
 
     def _text(self, inputs: "Inputs", summary: dict, advice: "Advice") -> str:
         return simulation_text.as_lines(summary, advice)

@@ -10,7 +10,7 @@ from simulator.runs.management.commands import simulate
 from simulator.terminal.browser import add_open, show
 from simulator.terminal.command import TerminalCommand
 from simulator.terminal.fields import Fields
-from simulator.terminal.simulate_report import Refused, report, run
+from simulator.terminal.simulate_report import Details, report, run
 
 if TYPE_CHECKING:
     from simulator.runs.management.simulation_advice import Advice
@@ -21,7 +21,7 @@ class Command(TerminalCommand, simulate.Command):
     """Runs one scenario."""
 
     _inputs: "Inputs"
-    _refused: Refused
+    _details: Details
     _violations_ns: list[int]
 
     def add_arguments(self, parser: ArgumentParser) -> None:
@@ -51,14 +51,14 @@ class Command(TerminalCommand, simulate.Command):
             self.progress.close()
 
     def _simulate(self, inputs: "Inputs") -> dict[str, object]:
-        summary, self._refused = run(inputs, self.progress)
+        summary, self._details = run(inputs, self.progress)
         self._inputs, self._violations_ns = inputs, [violation.count("at_ns") for violation in Fields(summary).rows("breaches")]
         return summary
 
     def _text(self, inputs: "Inputs", summary: dict[str, object], advice: "Advice") -> str:
         if not self.screen.is_terminal:
             return super()._text(inputs, summary, advice)
-        return report(self.screen, self.options, inputs, summary, advice, self._refused)
+        return report(self.screen, self.options, inputs, summary, advice, self._details)
 
     def _stage(self) -> str:
         from simulator.python_api.scenarios import Scenario
