@@ -58,7 +58,7 @@ function Row({ operation, duration, now, chosen, choose }) {
     <td><button type="button" class="link-button" aria-pressed=${chosen ? "true" : "false"}>${moment(invoked_ns, duration)}</button></td>
     <td>${client}</td><td>${f}</td><td>${plain(key)}</td><td>${plain(value)}</td>
     <td><span class=${`tag ${TONES[outcome] ?? "stopped"}`}>${outcomeWords(outcome)}</span></td>
-    <td>${plain(result)}</td><td class="number">${completed_ns === null ? "" : span(completed_ns - invoked_ns)}</td></tr>`;
+    <td>${operation.resultText?.(4) ?? plain(result)}</td><td class="number">${completed_ns === null ? "" : span(completed_ns - invoked_ns)}</td></tr>`;
 }
 
 function plain(value) {

@@ -17,7 +17,7 @@ export function Operation({ desk, id, lane, t_ns, version }) {
     [t("client"), html`<button type="button" class="link-button" onClick=${() => desk.select({ node: client })}>${client}</button>`],
     [t("request"), f], [t("key"), text(key)], [t("value"), text(value)], [t("started"), time(invoked)],
     [t("finished"), completed === null ? t("not yet") : time(completed)], [t("duration"), span((over ? completed : t_ns) - invoked)],
-    [t("outcome"), over ? html`<span class=${`outcome ${outcome}`}>${outcomeWord(outcome)}</span>` : t("waiting")], [t("response"), over ? text(result) : null],
+    [t("outcome"), over ? html`<span class=${`outcome ${outcome}`}>${outcomeWord(outcome)}</span>` : t("waiting")], [t("response"), over ? operation.resultText?.() ?? text(result) : null],
   ];
   const { OperationDetails } = desk.kernel;
   return html`<table class="facts"><caption class="visually-hidden">${t("Operation {number}", { number: id })}</caption><tbody>

@@ -3,16 +3,19 @@
 import { t } from "../lib/text.js";
 
 let labels = null;
+let verbatim = false;
 
-/** Adds the labels of the system on the stage, {field name: label}, to the common ones. They replace those of the previous system. */
+/** Adds the labels of the system on the stage, {field name: label}, to the common ones. They replace those of the previous system.
+ *  With null, all names are shown as they are. */
 export function setFieldLabels(systemLabels = {}) {
+  verbatim = systemLabels === null;
   labels = new Map(Object.entries({ ...commonLabels(), ...systemLabels }));
 }
 
 /** The label of a field or state. An unknown name is shown untranslated, with spaces for underscores. */
 export function plainWord(name) {
   if (!labels) setFieldLabels();
-  return labels.get(name) ?? name.replaceAll("_", " ");
+  return verbatim ? name : labels.get(name) ?? name.replaceAll("_", " ");
 }
 
 function commonLabels() {

@@ -78,7 +78,8 @@ export function outcomeWords(outcome) {
 }
 
 /** What is wrong with the network: who is cut from whom, or which links are altered. */
-export function networkWords({ cut, links }, lanes) {
+export function networkWords({ cut, links, text }, lanes) {
+  if (text) return text;
   if (cut.length === 0) return t("changed links: {links}", { links: few(links.map(({ src, dst }) => `${src} → ${dst}`)) });
   const both = new Set(cut.map(([a, b]) => `${a} ${b}`));
   const oneWay = cut.filter(([a, b]) => !both.has(`${b} ${a}`));

@@ -172,7 +172,7 @@ export class Diagram {
     const first = view.px_per_u === 0;
     view.set({
       width: this.size[0], height: this.size[1], vertical: state.options.peek().vertical, warp, end_ns: desk.duration_ns, unit_ns: model.unit_ns,
-      lanes: model.lanes.filter(({ index }) => shown.node(index)),
+      lanes: model.arranged.filter(({ index }) => shown.node(index)),
     });
     if (first && view.px_per_u > 0) view.reveal(desk.cursor.peek(), 0.2);
     this.scene.gather(model, view, shown);

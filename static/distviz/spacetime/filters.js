@@ -8,7 +8,7 @@ export function Filters({ desk, state, seen }) {
   const box = useRef(null);
   useClosing(box);
   const { nodes, kinds, timers, idle, quiet } = state.options.value;
-  const lanes = state.model.lanes;
+  const lanes = state.model.arranged;
   const hidden = nodes.size + kinds.size;
   const toggled = (set, index) => new Set(set.has(index) ? [...set].filter((one) => one !== index) : [...set, index]);
   const both = (name, indices) => html`<span class="spacetime-both">

@@ -4,6 +4,7 @@
 import { t } from "../lib/text.js";
 import { hueColour } from "../marks/hue.js";
 import { gapsSeen, networkSeen } from "./background.js";
+import { SIGNS_AT_MOST } from "./scene.js";
 import { gapWords } from "./time_axis.js";
 import { changeWords, kindWords, networkWords, noteWords, operationWords } from "./descriptions.js";
 
@@ -12,6 +13,7 @@ const SIZE = 10.5;
 const BESIDE_PX = { vertical: 100, horizontal: 60 }; // lanes must be so far apart to have words beside them
 const [WIDEST_PX, NARROW_PX] = [360, 190]; // words take the first of these for which there is room
 const CHANGES_AT_ONCE = 3;
+const LOG_CHARACTERS = 80;
 
 /** Write on `paper` what there is room for. */
 export function paintWords(paper, model, scene, system) {
@@ -19,8 +21,10 @@ export function paintWords(paper, model, scene, system) {
   paintNetworkWords(paper, model, scene, taken);
   paintGapWords(paper, taken);
   if (scene.dense) return;
-  paintLaneWords(paper, model, scene, taken);
+  const notesAreLogs = system.diagram?.notesAreLogs;
+  paintLaneWords(paper, model, scene, taken, notesAreLogs);
   if (scene.count <= WORDS_AT_MOST) for (let place = 0; place < scene.count; place += 1) paintName(paper, scene, place, system, taken);
+  if (notesAreLogs) paintLogLines(paper, model, scene, taken);
 }
 
 function paintNetworkWords({ pen, view, theme }, model, scene, taken) {
@@ -46,19 +50,31 @@ function paintGapWords(paper, taken) {
   }
 }
 
-function paintLaneWords(paper, model, scene, taken) {
+function paintLaneWords(paper, model, scene, taken, notesAreLogs) {
   const { view, theme } = paper;
   if (view.apart < (view.vertical ? BESIDE_PX.vertical : BESIDE_PX.horizontal)) return;
   for (const operation of model.operations) {
     if (operation.invoked_ns < scene.from_ns || operation.invoked_ns > scene.until_ns) continue;
     paintBeside(paper, scene, taken, operationWords(operation), { at_ns: operation.invoked_ns, node: operation.node }, { colour: theme.ink2, weight: 560, down: 6 });
   }
-  const notes = model.rows("notes", scene.from_ns, scene.until_ns, WORDS_AT_MOST + 1);
+  const notes = notesAreLogs ? [] : model.rows("notes", scene.from_ns, scene.until_ns, WORDS_AT_MOST + 1);
   if (scene.changes.length + notes.length > 3 * WORDS_AT_MOST) return;
   for (const row of notes) paintBeside(paper, scene, taken, noteWords(row), row, { colour: theme.ink, weight: 560 });
   for (const rows of atOnce(scene.changes)) {
     const words = rows.slice(0, CHANGES_AT_ONCE).map(changeWords).join(t("; "));
     paintBeside(paper, scene, taken, rows.length > CHANGES_AT_ONCE ? `${words}; …` : words, rows[0], { colour: theme.ink3, weight: 400 });
+  }
+}
+
+/** A tick for each line of a log. Its text comes last, in the room that is left beside its lane, and only if few lines are in view. */
+function paintLogLines(paper, model, scene, taken) {
+  const { view, theme } = paper;
+  const lines = model.rows("notes", scene.from_ns, scene.until_ns, SIGNS_AT_MOST + 1).filter(({ node }) => scene.laneOf.has(node));
+  if (model.count("notes", scene.from_ns, scene.until_ns) > SIGNS_AT_MOST) return;
+  for (const line of lines) {
+    const [along, lane] = [view.along(line.at_ns), scene.laneOf.get(line.node)];
+    paper.line(along, lane, along, lane + 7, theme.ink2, 2);
+    if (lines.length <= WORDS_AT_MOST) paintBeside(paper, scene, taken, noteWords(line).slice(0, LOG_CHARACTERS), line, { colour: theme.ink3, weight: 400, down: 9, narrow: true });
   }
 }
 
@@ -74,11 +90,12 @@ function atOnce(rows) {
 }
 
 /** Whole where nothing else is written there, even across other lanes; else cut to the room beside its own. */
-function paintBeside({ pen, view, theme }, scene, taken, whole, { at_ns, node }, { colour, weight, down = 0 }) {
+function paintBeside({ pen, view, theme }, scene, taken, whole, { at_ns, node }, { colour, weight, down = 0, narrow = false }) {
   const lane = scene.laneOf.get(node);
   if (lane === undefined) return;
   const [x, y] = view.vertical ? [lane, view.along(at_ns) + down] : [view.along(at_ns) + down, lane];
-  for (const room of view.vertical ? [Math.max(WIDEST_PX, view.apart - 26), view.apart - 26] : [WIDEST_PX, NARROW_PX]) {
+  const rooms = view.vertical ? [Math.max(WIDEST_PX, view.apart - 26), view.apart - 26] : [WIDEST_PX, NARROW_PX];
+  for (const room of rooms.slice(narrow ? 1 : 0)) {
     const words = fitted(pen, whole, room, weight);
     const width = pen.width(words, SIZE, weight);
     const [left, top] = view.vertical ? [x + 9 + width > view.width ? x - 9 - width : x + 9, y] : [x + 3, y + 13];

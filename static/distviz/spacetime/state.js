@@ -21,7 +21,7 @@ class State {
     /** Which lane of a Comparison is shown. */
     this.lane = signal(0);
     /** nodes, kinds: what is hidden, by index. */
-    this.options = signal({ vertical: true, timers: true, idle: true, quiet: false, nodes: new Set(), kinds: new Set(), search: "" });
+    this.options = signal({ vertical: true, timers: true, idle: true, quiet: false, nodes: new Set(desk.system?.diagram?.hidden), kinds: new Set(), search: "" });
     this.following = signal(true);
     this.view = new View();
     /** What the judges said of the clients' history, by the id of the run, and the operations that are shown of it. */

@@ -31,7 +31,7 @@ export const PRINT = {
 export function spacetimeSvg(model, { title, system, theme = PRINT, vertical = true, width = 1000, height = 1400, from_ns = 0, until_ns = null, px_per_u = null, look = null }) {
   const shown = look?.shown ?? new Shown();
   const warp = look?.warp ?? warpOf(model, shown, { idle: true, quiet: false });
-  const lanes = model.lanes.filter(({ index }) => shown.node(index));
+  const lanes = model.arranged.filter(({ index }) => shown.node(index));
   const view = new View();
   const end_ns = model.store.duration_ns;
   view.set({ width, height, vertical, warp, lanes, end_ns, unit_ns: model.unit_ns });

@@ -50,7 +50,7 @@ function linesOf(hit, model, desk) {
 /** An operation of a client, in lines. */
 export function operationLines(operation, duration_ns) {
   const { client, invoked_ns, completed_ns, outcome, result } = operation;
-  const answer = result === null || result === undefined ? "" : t("result {result}", { result: JSON.stringify(result) });
+  const answer = result === null || result === undefined ? "" : t("result {result}", { result: operation.resultText?.() ?? JSON.stringify(result) });
   const times = completed_ns === null ? t("since {from}", { from: tickWords(invoked_ns, 1e5, duration_ns) })
     : t("{from} to {until}: {length}", { from: tickWords(invoked_ns, 1e5, duration_ns), until: tickWords(completed_ns, 1e5, duration_ns), length: span(completed_ns - invoked_ns) });
   return [t("{client}: {operation}", { client, operation: operationWords(operation) }), outcomeWords(outcome), answer, times].filter(Boolean);

@@ -29,6 +29,7 @@
 //   cutWords(frame)               what is cut, for the chip that heals it; "", or not there: as the groups of nodes say it
 //   condition(desk, target)       its state in a word or two
 //   doubleClick(desk, hit)        {kind, target} or null
+//   barred(desk)                  optional: why no action can be applied at the cursor, or ""
 //   whole                         the target that stands for the whole system
 // Time
 //   log(store, system)            rows [{at_ns, kind, words, target, event}]; logKinds(): their kinds, for a filter
@@ -54,6 +55,9 @@
 //   nodeRows(node)                further rows of a node's table: [{name, value(frame)}]
 //   NodeDetails, hidesField(node, name)   a section above a node's fields, {desk, node}, and the fields that it replaces
 //   OperationDetails              a section below an operation: {desk, store, version, request, from_ns, until_ns}
+// Members that `prepare` may add to the system
+//   adaptSegment(segment)         changes a segment as it is decoded
+//   diagram                       for the space-time diagram: {arrange(lanes, store), hidden: indices, networkText(band), notesAreLogs}
 //
 // A system's module is systems/<key>/<key>.js, or the single file systems/<key>.js, which takes precedence. It may export `Picture`,
 // `headline`, `fieldLabels()` ({field name: label}) and `adapt(kernel)`, which returns the other members of the adapter that it replaces.

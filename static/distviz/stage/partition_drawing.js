@@ -32,7 +32,7 @@ function isClosed(points) {
 
 /** The ids of the nodes that can be parted: those that are there. */
 export function present(frame) {
-  return frame.nodes.filter(({ state }) => state !== "removed").map(({ id }) => id);
+  return frame.partitionable ?? frame.nodes.filter(({ state }) => state !== "removed").map(({ id }) => id);
 }
 
 function around(points, { picture }, frame) {
@@ -106,7 +106,7 @@ export function CutChip({ desk, acting, index }) {
   if (!words) return null;
   return html`<p class="cut-chip" role="status">
     <span title=${words}>${words}</span>
-    ${!desk.readOnly && html`<button type="button" class="button small" onClick=${() => acting.act({ kind: "heal" })}>${icon("check")} ${t("Heal")}</button>`}
+    ${!desk.readOnly && !desk.system.refuses?.heal && html`<button type="button" class="button small" onClick=${() => acting.act({ kind: "heal" })}>${icon("check")} ${t("Heal")}</button>`}
   </p>`;
 }
 

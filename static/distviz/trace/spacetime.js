@@ -19,6 +19,8 @@ export class SpaceTime {
     this.places = new Map();
     /** Every process that ever was: {index, id, role, from_ns}; index as in the Trace. */
     this.lanes = [];
+    /** The lanes that can be shown, in their order on the diagram. */
+    this.arranged = [];
     /** Stretches in which a process was not in good health: {node, kind, from_ns, until_ns}; kinds: see happened.js. */
     this.bands = [];
     /** Stretches in which the network was not whole: {from_ns, until_ns, cut: [[a, b]], links}. */
@@ -42,7 +44,9 @@ export class SpaceTime {
     this.lanes = lanesOf(segments);
     this.places = new Map(this.lanes.map(({ id, index }) => [id, index]));
     this.bands = clusterBands(this.store).filter(({ node }) => node >= 0);
-    this.network = networkOf(segments);
+    const diagram = this.store.system?.diagram;
+    this.arranged = diagram?.arrange(this.lanes, this.store) ?? this.lanes;
+    this.network = networkOf(segments).map((band) => (diagram ? { ...band, text: diagram.networkText(band) } : band)).filter(({ text }) => text !== "");
     this.operations = operationsOf(segments, this.places);
     return true;
   }

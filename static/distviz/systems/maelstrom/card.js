@@ -1,0 +1,114 @@
+// Draws the nodes of a test: cards with reported state and the last lines of standard error, and chips for clients.
+
+import { fitText, roundRect, textWidth } from "../../lib/canvas.js";
+import { t } from "../../lib/text.js";
+import { hatch } from "../../marks/badge.js";
+import { badges, condition } from "../../marks/node.js";
+import { SERVICE } from "./cluster.js";
+import { plainText } from "./program_text.js";
+
+const ROLE_FIELDS = ["role", "state", "status"];
+const MAX_CHARACTERS = 100;
+const LOG_LINE = 15;
+
+/** Whether a node reports that it is the leader. */
+export function isLeader({ state, fields }) {
+  return state !== "down" && ROLE_FIELDS.some((name) => typeof fields[name] === "string" && fields[name].toLowerCase() === "leader");
+}
+
+/** How many lines of standard error a card of this size can show at most. */
+export function logRoom({ width, height }) {
+  return width < 110 ? 0 : Math.max(0, Math.floor((height - 36) / LOG_LINE));
+}
+
+/** `view`: {node, ills, selected, hovered, failed: its error ended the test, lines: of standard error, hint: lines to show without state} */
+export function drawCard(context, box, view, theme) {
+  const isLarge = box.width >= 170 && box.height >= 90;
+  const head = Math.min(box.height, isLarge ? 30 : box.height >= 56 ? 24 : 19);
+  const hasBody = box.height - head >= 14 && box.width >= 44;
+  drawFrame(context, box, hasBody ? head : box.height, view, theme);
+  const inset = box.width < 70 ? 4 : isLarge ? 11 : 8;
+  const inner = { x: box.x + inset, width: box.width - 2 * inset };
+  Object.assign(context, { textAlign: "left", textBaseline: "middle" });
+  drawHead(context, { ...inner, y: box.y + (hasBody ? head : box.height) / 2 + 0.5 }, isLarge ? 16 : box.width < 44 ? 10 : 13, view, theme);
+  if (hasBody) drawBody(context, { ...inner, y: box.y + head + (isLarge ? 3 : 0), height: box.height - head - (isLarge ? 8 : 1) }, isLarge, view, theme);
+  drawSelection(context, box, 8, view, theme);
+}
+
+/** A client, which is filled while it waits for a reply. */
+export function drawClient(context, box, view, theme) {
+  const { x, y, width, height } = box;
+  roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, height / 2);
+  Object.assign(context, { fillStyle: view.waiting ? theme.unknown : theme.sunken, strokeStyle: view.waiting ? theme.unknown : theme.line2, lineWidth: 1 }).fill();
+  context.stroke();
+  drawSelection(context, box, height / 2, view, theme);
+  if (width < 24) return;
+  Object.assign(context, { font: `500 11px ${theme.font}`, fillStyle: view.waiting ? theme.surface : theme.ink2, textAlign: "center", textBaseline: "middle" });
+  context.fillText(view.node.id, x + width / 2, y + height / 2 + 0.5);
+  context.textAlign = "left";
+}
+
+function drawFrame(context, box, head, { node, ills, failed }, theme) {
+  const outline = () => roundRect(context, box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1, box.height < 30 ? 4 : 8);
+  outline();
+  context.fillStyle = failed ? theme.failedSoft : node.state === "down" ? theme.stoppedSoft : node.role === SERVICE ? theme.sunken : theme.raised;
+  context.fill();
+  context.save();
+  context.clip();
+  if (node.state === "paused") hatch(context, box, theme.line, 7);
+  if (isLeader(node)) Object.assign(context, { fillStyle: theme.accent }).fillRect(box.x, box.y, box.width, head);
+  context.restore();
+  outline();
+  context.strokeStyle = failed ? theme.failed : node.state !== "up" ? theme.stopped : ills.length ? theme.unknown : theme.ink3;
+  context.lineWidth = failed || ills.length ? 2.5 : 1;
+  context.setLineDash(node.state === "down" ? [5, 3] : []);
+  context.stroke();
+  context.setLineDash([]);
+}
+
+function drawHead(context, { x, y, width }, size, { node, ills, failed, timers }, theme) {
+  const leads = isLeader(node);
+  const left = badges(context, x, y, size * 0.36, ills.slice(0, 1), leads ? { ...theme, stopped: theme.ground, unknown: theme.ground } : theme);
+  const right = x + width - (timers && width >= 68 ? 16 : 0);
+  Object.assign(context, { font: `650 ${size}px ${theme.font}`, fillStyle: leads ? theme.ground : theme.ink });
+  const name = width < 30 && !ills.length ? node.id : fitText(context, node.id, right - left);
+  context.fillText(name, left, y, Math.max(1, right - left));
+  const after = left + textWidth(context, name) + 7;
+  const note = failed ? t("failed") : ills.length ? condition(node, ills) : node.role === SERVICE ? t("service") : "";
+  Object.assign(context, { font: `550 12px ${theme.font}`, fillStyle: leads ? theme.ground : failed ? theme.failed : theme.ink2 });
+  if (textWidth(context, note) <= right - after) context.fillText(note, after, y);
+}
+
+/** The state comes first, and standard error gets the room that is left. */
+function drawBody(context, area, isLarge, { node, lines = [], hint = [] }, theme) {
+  const pitch = isLarge ? 19 : 14;
+  const fields = node.state === "down" ? [] : Object.entries(node.fields).filter(([, value]) => value !== null);
+  const room = Math.floor(area.height / pitch);
+  const shown = fields.slice(0, fields.length > room && room > 2 ? room - 1 : room);
+  const size = isLarge ? 13 : 11;
+  context.font = `400 ${size}px ${theme.font}`;
+  const column = Math.min(area.width * 0.55, Math.max(0, ...shown.map(([name]) => textWidth(context, name))) + 9);
+  const write = (text, x, y, width, font, fillStyle) => Object.assign(context, { font, fillStyle }).fillText(fitText(context, text.slice(0, MAX_CHARACTERS), width), x, y);
+  shown.forEach(([name, value], row) => {
+    const y = area.y + (row + 0.5) * pitch;
+    const indent = area.width < 64 ? 0 : column;
+    if (indent) write(name, area.x, y, column - 4, `400 ${size}px ${theme.font}`, theme.ink3);
+    write(plainText(value), area.x + indent, y, area.width - indent, `600 ${size}px ${theme.font}`, theme.ink);
+  });
+  const notes = fields.length > shown.length ? [t("and {count} more", { count: fields.length - shown.length })] : !fields.length && isLarge ? hint : [];
+  const noted = notes.slice(0, room - shown.length);
+  noted.forEach((note, row) => write(note, area.x, area.y + (shown.length + row + 0.5) * pitch, area.width, `400 11px ${theme.font}`, theme.ink3));
+  const used = (shown.length + noted.length) * pitch;
+  const count = Math.min(lines.length, Math.floor((area.height - used - (used ? 5 : 0)) / LOG_LINE));
+  if (count <= 0) return;
+  const top = area.y + area.height - count * LOG_LINE;
+  Object.assign(context, { fillStyle: theme.line }).fillRect(area.x, top - 2, area.width, 1);
+  lines.slice(-count).forEach(({ text }, row) => write(text, area.x, top + (row + 0.5) * LOG_LINE, area.width, `400 11px ${theme.mono}`, theme.ink2));
+}
+
+function drawSelection(context, { x, y, width, height }, radius, { selected, hovered }, theme) {
+  if (!selected && !hovered) return;
+  const out = height < 18 ? -0.5 : 1.5;
+  roundRect(context, x - out, y - out, width + 2 * out, height + 2 * out, radius + out);
+  Object.assign(context, { strokeStyle: selected ? theme.focus : theme.ink3, lineWidth: selected ? 2.5 : 1.25 }).stroke();
+}

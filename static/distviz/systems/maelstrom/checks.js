@@ -1,0 +1,43 @@
+// The checks of a finished test, and how it was recorded. The inspector and the results both show them.
+
+import { html } from "../../lib/html.js";
+import { t } from "../../lib/text.js";
+import { say } from "../../inspector/values.js";
+import { sentenceText } from "./program_text.js";
+import { showCounterexample } from "./status.js";
+
+const STATES = { yes: "held", no: "broken", unknown: "open" };
+const AGAIN = "distviz maelstrom again --run run.json --bin PROGRAM";
+
+/** `brief`: leave out the sentences of checks that passed. */
+export function Checks({ desk, run, brief = false }) {
+  const titles = { yes: t("Passed:"), no: t("Failed:"), unknown: t("Undecided:") };
+  const { output, breaches } = run.summary;
+  const firstFailure = output.checks.find(({ verdict }) => verdict === "no");
+  return html`<ul class="promises">${output.checks.map((check, index) => {
+    const breach = check === firstFailure && breaches.find(({ template }) => template === check.template);
+    return html`<li key=${index} class=${`promise ${STATES[check.verdict]}`}><span class="promise-sign" aria-hidden="true"></span>
+      <div><p><b>${titles[check.verdict]}</b> ${say(check.title)}</p>
+        ${(!brief || check.verdict !== "yes") && html`<p class="promise-how">${sentenceText(check)}</p>`}
+        <p class="check-links">
+          ${check.conflict?.length > 0 && html`<button type="button" class="link-button" onClick=${() => showCounterexample(desk, check)}>${t("Show the counterexample")}</button>`}
+          ${breach && desk.explains(breach) && html`<button type="button" class="link-button" onClick=${() => desk.explain(breach)}>${t("Why?")}</button>`}</p></div></li>`;
+  })}</ul>`;
+}
+
+/** Whether the run can be repeated, and the command that runs it again. */
+export function Provenance({ run }) {
+  return html`<p>${repeatability(run)}</p>
+    ${run.config.recording && html`<p>${t("To run it again with the same options and faults, give the saved test and your program to:")}</p>
+      <pre class="program-text">${AGAIN}</pre>`}`;
+}
+
+function repeatability({ config, summary }) {
+  if (!config.deterministic) {
+    return t("This is a recording of processes in real time. Another run with the same seed has the same faults, but its timing and verdict may differ. The causes of messages other than replies are inferred.");
+  }
+  const repeatable = summary?.output?.repeatable;
+  if (repeatable) return t("The program ran in virtual time, and a second run with this seed gave the same output.");
+  return repeatable === false ? t("The program ran in virtual time, but a second run with this seed gave different output, so it is not repeatable.")
+    : t("The program runs in virtual time. Whether it is repeatable has not been verified for this run.");
+}

@@ -1,0 +1,43 @@
+// The history of a test, which opens with the test's own checks and the counterexample of the one that failed.
+
+import { html, useLayoutEffect } from "../../lib/html.js";
+import { t } from "../../lib/text.js";
+import { History as ActorHistory } from "../../history/history.js";
+import { say } from "../../inspector/values.js";
+import { stateOf } from "../../spacetime/state.js";
+import { decidingCheck } from "./phases.js";
+import { sentenceText } from "./program_text.js";
+
+export function History({ desk }) {
+  const state = stateOf(desk);
+  const { run } = desk.lanes.value[Math.min(state.lane.value, desk.lanes.value.length - 1)];
+  useLayoutEffect(() => {
+    if (!run.summary?.output) return;
+    const isNew = state.judged.peek()?.run !== run.id;
+    if (isNew) showChecks(desk, state, run);
+    const check = desk.requestedCheck ?? (isNew ? decidingCheck(run) : null);
+    desk.requestedCheck = null;
+    if (check?.conflict?.length) mark(state, check);
+  }, [run.id, Boolean(run.summary), desk.requestedCheck]);
+  return html`<${ActorHistory} desk=${desk} />`;
+}
+
+/** The summary has the checks. Only the dependency cycles of transactions need a request. */
+async function showChecks(desk, state, run) {
+  const verdicts = run.summary.output.checks.map((check) => ({ ...check, title: say(check.title), said: sentenceText(check) }));
+  state.judged.value = { run: run.id, answer: { verdicts, object: "test" } };
+  if (!run.config.workload.startsWith("txn-") || run.summary.output.valid !== "no" || !desk.feed.judges(run.id)) return;
+  try {
+    const answer = await desk.feed.verdicts(run.id, {});
+    if (answer.isolation?.length && state.judged.peek().run === run.id) state.judged.value = { run: run.id, answer };
+  } catch (error) {
+    desk.toast(error.message, { bad: true });
+  }
+}
+
+function mark(state, { model, title, conflict, smallest }) {
+  const values = { title: say(title) };
+  state.marked.value = {
+    key: model, title: smallest ? t("{title}: minimal counterexample", values) : t("{title}: counterexample", values),
+    places: new Map(conflict.map((id, place) => [id, String(place + 1)])) };
+}

@@ -1,0 +1,125 @@
+// The status line of a test: its phase, what the clients see, the active faults and the verdict.
+
+import { moment, number, span } from "../../lib/format.js";
+import { DEGRADED, HEALTHY, VIOLATION, named } from "../../lib/status.js";
+import { t, tn } from "../../lib/text.js";
+import { say } from "../../inspector/values.js";
+import { clusterFrame } from "../../trace/cluster.js";
+import { illsOf } from "../../trace/usual.js";
+import { impairmentText, serverIds } from "./cluster.js";
+import { decidingCheck, phaseOf, phaseTitle, testTimes, verdictTitle } from "./phases.js";
+import { sentenceText } from "./program_text.js";
+
+const WINDOW_NS = 1e9;
+const TONES = { [HEALTHY]: "ok", [DEGRADED]: "unknown", [VIOLATION]: "failed" };
+
+/** See `standing` in stage/adapters.js. */
+export function statusLine(lane, t_ns) {
+  const { run, store } = lane;
+  const frame = clusterFrame(store, t_ns);
+  if (!frame) return null;
+  const phase = phaseOf(store, frame);
+  if (phase === "finished") return verdictStatus(run);
+  const faults = activeFaults(frame);
+  const late = frame.open.filter(({ invoked_ns }) => t_ns - invoked_ns >= Math.max(WINDOW_NS, 10e6 * store.config.network.latency_ms));
+  const waiting = late.length > 0 && tn("{count} operation has been pending for {time}", "{count} operations have been pending for up to {time}",
+    late.length, { count: number(late.length), time: span(t_ns - late[0].invoked_ns) });
+  const clauses = [...faults.map(({ text }) => text), waiting, progressText(phase, store, frame)].filter(Boolean);
+  const valid = run.summary?.output?.valid;
+  return {
+    ...status(faults.length || waiting ? DEGRADED : HEALTHY, phaseTitle(phase), clauses.join(t("; "))),
+    more: valid ? t("Verdict at {time}: {verdict}.", { time: moment(endOf(store), store.duration_ns), verdict: verdictTitle(valid).toLowerCase() }) : "",
+    remedy: faults.find(({ remedy }) => remedy)?.remedy, next: run.can_act && phase === "load" ? undefined : evidenceStep(run),
+  };
+}
+
+/** Why no fault can be injected at the cursor; "" during the load. */
+export function outsideLoad(store, t_ns) {
+  const { start_ns, limit_ns, end_ns } = testTimes(store);
+  if (t_ns < start_ns) return t("Faults can be injected once all nodes have answered init.");
+  return t_ns < Math.min(limit_ns, end_ns) ? "" : t("The load has ended. Faults can be injected only while the clients send requests.");
+}
+
+/** Opens the history with the counterexample of `check`. */
+export function showCounterexample(desk, check) {
+  desk.requestedCheck = check;
+  desk.tab.value = "history";
+}
+
+function endOf(store) {
+  return Math.min(testTimes(store).end_ns, store.duration_ns);
+}
+
+function status(level, label, facts) {
+  const words = t("{label}: {facts}.", { label, facts });
+  const found = { level, tone: TONES[level], label, facts, words, impact: label };
+  return { ...found, besides: found };
+}
+
+function verdictStatus(run) {
+  const output = run.summary?.output;
+  if (!output) return { ...status(HEALTHY, phaseTitle("finished"), t("waiting for the results")), tone: "" };
+  const check = decidingCheck(run);
+  const count = output.operations.count;
+  if (!check) {
+    const facts = tn("every check passed on {count} operation", "every check passed on {count} operations", count, { count: number(count) });
+    return { ...status(HEALTHY, t("Finished, valid"), facts), next: evidenceStep(run) };
+  }
+  const facts = sentenceText(check).replace(/[.。]$/, "");
+  if (check.verdict !== "no") return { ...status(DEGRADED, t("Finished, no verdict"), facts), next: evidenceStep(run) };
+  const failed = check.group === "protocol" ? status(VIOLATION, t("Finished, invalid"), facts)
+    : { ...status(VIOLATION, t("Finished, invalid"), t("the check “{title}” failed", { title: say(check.title) })), more: sentenceText(check) };
+  return { ...failed, besides: status(HEALTHY, phaseTitle("finished"), ""), next: evidenceStep(run) };
+}
+
+/** The step that leads to the evidence for the verdict. */
+function evidenceStep(run) {
+  if (!run.summary?.output) return undefined;
+  const check = decidingCheck(run);
+  if (check?.conflict?.length) return { title: t("Show the counterexample"), run: (desk) => showCounterexample(desk, check) };
+  return { title: t("View results"), run: (desk) => (desk.tab.value = "results") };
+}
+
+function progressText(phase, store, { t_ns, open }) {
+  const { start_ns, limit_ns } = testTimes(store);
+  const count = { count: number(open.length) };
+  if (phase === "starting") return t("the nodes are being initialised");
+  if (phase === "load") return recentOperations(store, t_ns, Math.min(WINDOW_NS, t_ns - start_ns));
+  if (phase === "final reads") return tn("{count} client is reading", "{count} clients are reading", open.length, count);
+  if (phase === "draining") return tn("waiting for the last operation", "waiting for the last {count} operations", open.length, count);
+  return t("no faults and no requests; the final reads begin in {time}", { time: span(Math.max(0, limit_ns + store.config.recovery_s * 1e9 - t_ns)) });
+}
+
+/** Counts the operations that ended in the `window_ns` up to `t_ns`. Failures are no alarm: a failed compare-and-set is a valid reply. */
+function recentOperations(store, t_ns, window_ns) {
+  const outcomes = new Map();
+  for (let index = store.numberAt(t_ns - window_ns - 1); index <= store.numberAt(t_ns); index += 1) {
+    for (const { id, outcome, completed_ns } of store.segment(index)?.tables.operations ?? []) {
+      if (outcome && completed_ns >= t_ns - window_ns && completed_ns <= t_ns) outcomes.set(id, outcome);
+    }
+  }
+  if (!outcomes.size) return window_ns < WINDOW_NS ? t("no operation has completed yet") : t("no operation completed in the last {time}", { time: span(window_ns) });
+  const ok = [...outcomes.values()].filter((outcome) => outcome === "ok").length;
+  const values = { count: number(ok), all: number(outcomes.size), time: span(window_ns) };
+  return ok === outcomes.size ? tn("{count} operation succeeded in the last {time}", "{count} operations succeeded in the last {time}", ok, values)
+    : t("{count} of {all} operations succeeded in the last {time}", values);
+}
+
+/** [{text, remedy}] */
+function activeFaults({ nodes, cut, links }) {
+  const ids = serverIds(nodes);
+  const heal = { title: t("Heal the network"), action: { kind: "heal" } };
+  const ofNodes = (ill, text, remedy) => {
+    const affected = nodes.filter((node) => illsOf(node).includes(ill));
+    return affected.length ? { text: text(affected.length, { nodes: named(affected) }), remedy: remedy?.(affected[0].id) } : {};
+  };
+  return [
+    ofNodes("down", (count, values) => tn("{nodes} is down", "{nodes} are down", count, values),
+      (node) => ({ title: t("Restart {node}", { node }), action: { kind: "restart", target: node } })),
+    ofNodes("paused", (count, values) => tn("{nodes} is paused", "{nodes} are paused", count, values),
+      (node) => ({ title: t("Resume {node}", { node }), action: { kind: "resume", target: node } })),
+    ofNodes("slow", (count, values) => tn("{nodes} is slow", "{nodes} are slow", count, values)),
+    { text: cut.length > 0 && t("there is a network partition"), remedy: heal },
+    { text: impairmentText(ids, links), remedy: heal },
+  ].filter(({ text }) => text);
+}
