@@ -59,7 +59,7 @@ def echo(request: Message) -> None:
     Step("pn_counter", "pn-counter", "--node-count 3 --rate 20 --time-limit 5 --latency 100",
          old="= max(totals[sign][name], total)", new="= total",
          explanation="The merge overwrites instead of taking the maximum, so a stale total from a peer undoes recent additions."),
-    Step("lin_kv", "lin-kv", "--node-count 3 --rate 15 --time-limit 60 --nemesis partition --nemesis-interval 3",
+    Step("lin_kv", "lin-kv", "--node-count 3 --rate 30 --time-limit 30 --nemesis partition --nemesis-interval 3",
          old='''        if self.role == "leader":
             self.waiting[''',
          new='''        if self.role == "leader" and command["type"] == "read":

@@ -27,9 +27,13 @@ class Raft:
         self.waiting: dict[int, Message] = {}
         self.store: dict[object, object] = {}
         self.election_timer = 0
+        self.requests: set[tuple[str, int]] = set()
 
     async def on_client(self, request: Message) -> None:
         """The leader serves a client, and a follower forwards the request once."""
+        if (request.src, request.body.msg_id) in self.requests:
+            return  # duplicated by the network; a write must not be applied twice
+        self.requests.add((request.src, request.body.msg_id))
         command = {name: value for name, value in vars(request.body).items() if name != "msg_id"}
         if self.role == "leader":
             self.waiting[len(self.log)] = request

@@ -1,0 +1,80 @@
+"""The kits' programs under the real host, in virtual time: solutions and examples pass, and every planted bug is caught."""
+
+from argparse import ArgumentParser
+
+import pytest
+
+from simulator.maelstrom.config import WORKLOADS
+from simulator.programs.replay import replay
+from simulator.programs.runner import Trial, run_test
+from simulator.scenarios.exercises.kit_steps import STEPS
+from simulator.scenarios.exercises.starter_kit import LANGUAGES
+from simulator.terminal import maelstrom_options
+from simulator.terminal.maelstrom_report import results_document
+from tests.maelstrom.kits import built
+
+pytestmark = pytest.mark.proof
+
+CAUGHT_BY = {"echo": "echo", "unique-ids": "unique_ids", "broadcast": "set_full", "g-set": "set_full", "g-counter": "counter",
+             "pn-counter": "counter", "lin-kv": "linearizable", "kafka": "one_log", "txn-list-append": "strict-serializable",
+             "txn-rw-register": "read-committed"}
+SHORTER = {"broadcast": "--time-limit 12", "broadcast_batched": "--time-limit 6", "lin_kv": "--time-limit 12"}
+"""Seed 1 exposes these bugs early."""
+PARTITIONED = "-w broadcast --node-count 3 --rate 10 --time-limit 6 --nemesis partition --nemesis-interval 4"
+
+
+@pytest.fixture
+def run(tmp_path_factory):
+    """Returns the --json results of a kit's program, after checking that a second run agreed."""
+    def run(name, flags, language="python", seed=1):
+        parser = ArgumentParser()
+        maelstrom_options.add_program(parser)
+        maelstrom_options.add_test(parser, maelstrom_options.TEST_DEFAULTS)
+        options = vars(parser.parse_args(["--bin", str(built(language, name, tmp_path_factory)), *flags.split()]))
+        trial = Trial(maelstrom_options.command_of(options), maelstrom_options.config_of(options, True), seed)
+        results = results_document(replay(run_test(trial), with_trace=False), None)
+        assert results["repeatable"] is True, results["difference"]
+        return results
+
+    return run
+
+
+def failed(results):
+    return [check["check"] for check in results["checks"] if check["valid"] is not True]
+
+
+@pytest.mark.parametrize("step", STEPS, ids=lambda step: step.name)
+def test_the_solution_passes_where_the_planted_bug_is_caught(run, step):
+    flags = f"-w {step.workload} {step.flags} {SHORTER.get(step.name, '')}"
+    solution, bug = run(f"solutions/{step.name}", flags), run(f"bugs/{step.name}", flags)
+    assert (solution["valid"], failed(solution), bug["valid"]) == (True, [], False)
+    assert CAUGHT_BY[step.workload] in failed(bug)
+
+
+def test_every_workload_has_an_exercise():
+    assert {step.workload for step in STEPS} == set(WORKLOADS)
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_the_starter_and_the_example_pass(run, language):
+    assert run("starter", "-w echo --node-count 1 --time-limit 2", language)["valid"] is True
+    assert run("broadcast", PARTITIONED, language)["valid"] is True
+
+
+def test_those_partitions_defeat_a_broadcast_without_retries(run):
+    assert failed(run("solutions/broadcast_flood", PARTITIONED)) == ["set_full"]
+
+
+def test_the_broadcast_bug_needs_a_partition(run):
+    assert run("bugs/broadcast", f"{PARTITIONED} --nemesis none")["valid"] is True
+
+
+def test_batches_meet_the_targets_of_gossip_glomers_3d_and_3e(run):
+    targets = "--max-msgs-per-op 20 --max-median-latency 400 --max-latency 600"  # the stricter of each pair
+    flags = f"-w broadcast --node-count 25 --rate 100 --latency 100 --time-limit 2 {targets}"
+    assert run("solutions/broadcast_batched", flags)["valid"] is True
+
+
+def test_raft_applies_a_duplicated_request_once(run):
+    flags = "-w lin-kv --node-count 3 --rate 100 --time-limit 4 --latency 20 --latency-dist exponential --nemesis duplication"
+    assert run("solutions/lin_kv", flags)["valid"] is True
