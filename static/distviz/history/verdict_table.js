@@ -85,7 +85,7 @@ function Marked({ marked, operations, choose, duration, close }) {
 function lineOf(operation, duration) {
   const { client, f, outcome, result, invoked_ns } = operation;
   const answer = outcome !== "ok" ? outcomeWords(outcome) : ANSWERED.includes(f) ? t("returned {value}", { value: operation.resultText?.() ?? JSON.stringify(result) }) : outcomeWords(outcome);
-  const who = /^\d+$/.test(client) ? t("process {number}", { number: client }) : client;
+  const who = /^\d+$/.test(client) ? t("process {number}", { number: client }) : operation.server ? `${client}@${operation.server}` : client;
   return t("{client}: {operation}, {answer}, invoked at {time}", { client: who, operation: operationWords(operation), answer, time: moment(invoked_ns, duration) });
 }
 

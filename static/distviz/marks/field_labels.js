@@ -5,8 +5,7 @@ import { t } from "../lib/text.js";
 let labels = null;
 let verbatim = false;
 
-/** Adds the labels of the system on the stage, {field name: label}, to the common ones. They replace those of the previous system.
- *  With null, all names are shown as they are. */
+/** Adds the labels of the system on the stage, {field name: label}, to the common ones. They replace those of the previous system; null: none. */
 export function setFieldLabels(systemLabels = {}) {
   verbatim = systemLabels === null;
   labels = new Map(Object.entries({ ...commonLabels(), ...systemLabels }));

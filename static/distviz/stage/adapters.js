@@ -55,9 +55,6 @@
 //   nodeRows(node)                further rows of a node's table: [{name, value(frame)}]
 //   NodeDetails, hidesField(node, name)   a section above a node's fields, {desk, node}, and the fields that it replaces
 //   OperationDetails              a section below an operation: {desk, store, version, request, from_ns, until_ns}
-// Members that `prepare` may add to the system
-//   adaptSegment(segment)         changes a segment as it is decoded
-//   diagram                       for the space-time diagram: {arrange(lanes, store), hidden: indices, networkText(band), notesAreLogs}
 //
 // A system's module is systems/<key>/<key>.js, or the single file systems/<key>.js, which takes precedence. It may export `Picture`,
 // `headline`, `fieldLabels()` ({field name: label}) and `adapt(kernel)`, which returns the other members of the adapter that it replaces.

@@ -101,7 +101,7 @@ function drawBody(context, area, isLarge, { node, lines = [], hint = [] }, theme
   const used = (shown.length + noted.length) * pitch;
   const count = Math.min(lines.length, Math.floor((area.height - used - (used ? 5 : 0)) / LOG_LINE));
   if (count <= 0) return;
-  const top = area.y + area.height - count * LOG_LINE;
+  const top = used ? area.y + area.height - count * LOG_LINE : area.y;
   Object.assign(context, { fillStyle: theme.line }).fillRect(area.x, top - 2, area.width, 1);
   lines.slice(-count).forEach(({ text }, row) => write(text, area.x, top + (row + 0.5) * LOG_LINE, area.width, `400 11px ${theme.mono}`, theme.ink2));
 }

@@ -7,18 +7,24 @@ import { say } from "../../inspector/values.js";
 import { stateOf } from "../../spacetime/state.js";
 import { decidingCheck } from "./phases.js";
 import { sentenceText } from "./program_text.js";
+import { requestedCheck } from "./status.js";
 
 export function History({ desk }) {
   const state = stateOf(desk);
   const { run } = desk.lanes.value[Math.min(state.lane.value, desk.lanes.value.length - 1)];
+  const requested = requestedCheck.value;
   useLayoutEffect(() => {
     if (!run.summary?.output) return;
     const isNew = state.judged.peek()?.run !== run.id;
     if (isNew) showChecks(desk, state, run);
-    const check = desk.requestedCheck ?? (isNew ? decidingCheck(run) : null);
-    desk.requestedCheck = null;
+    const check = requested ?? (isNew ? decidingCheck(run) : null);
     if (check?.conflict?.length) mark(state, check);
-  }, [run.id, Boolean(run.summary), desk.requestedCheck]);
+    if (!requested) return;
+    requestedCheck.value = null;
+    const last = state.model.operations.findLast(({ id }) => requested.conflict.includes(id));
+    desk.pause();
+    if (last) desk.seek(last.invoked_ns);
+  }, [run.id, Boolean(run.summary), requested]);
   return html`<${ActorHistory} desk=${desk} />`;
 }
 
@@ -39,5 +45,5 @@ function mark(state, { model, title, conflict, smallest }) {
   const values = { title: say(title) };
   state.marked.value = {
     key: model, title: smallest ? t("{title}: minimal counterexample", values) : t("{title}: counterexample", values),
-    places: new Map(conflict.map((id, place) => [id, String(place + 1)])) };
+    places: new Map(conflict.toSorted((a, b) => a - b).map((id, place) => [id, String(place + 1)])) };
 }

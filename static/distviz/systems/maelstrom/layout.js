@@ -1,29 +1,30 @@
 // The layout of a test: a large card for each node of the program, its clients beside it, and the services in use at the edge.
 
 import { ring } from "../../layouts/ring.js";
-import { SERVICE, branchesOf, homeOf, serverIds } from "./cluster.js";
+import { SERVICE, branchesOf, homeOf, serverIds, suggestedLinks } from "./cluster.js";
 
 /** The box of a node that is not shown. */
 export const HIDDEN = Object.freeze({ x: -1000, y: -1000, width: 0, height: 0 });
 
 const MAX_IN_RING = 9;
+const MAX_IN_FRAME = 40;
 const MAX_CARD = { width: 300, height: 190 };
 const SINGLE_CARD = { width: 520, height: 300 };
 const MIN_TREE_CELL = 52;
 const CHIP = { width: 32, height: 17, gap: 5 };
 const NARROW = 560;
 
-/** The boxes of `nodes`, in their order. `services`: the indices of the services to show. */
-export function arrange(nodes, config, services, width, height) {
+/** The boxes of `nodes`, in their order. `pairs`: see `talkingPairs`. */
+export function arrange(nodes, config, pairs, width, height) {
   const count = serverIds(nodes).length;
   const margin = width < NARROW ? 8 : 18;
   const area = { x: margin, y: margin, width: width - 2 * margin, height: height - 2 * margin };
   const boxes = nodes.map(() => HIDDEN);
-  const shown = [...services].filter((index) => nodes[index].role === SERVICE).sort((a, b) => a - b);
+  const shown = [...new Set(pairs.flat())].filter((index) => nodes[index].role === SERVICE).sort((a, b) => a - b);
   const [room, serviceBoxes] = withServices(area, shown.length);
   shown.forEach((index, nth) => (boxes[index] = serviceBoxes[nth]));
   const homes = nodes.map((node) => homeOf(node, count));
-  cellsOf(count, config, room).forEach((cell, index) => {
+  cellsOf(count, config, pairs.filter(([, high]) => high < count), room).forEach((cell, index) => {
     const clients = [...homes.keys()].filter((client) => homes[client] === index);
     const [card, strip] = split(cell);
     boxes[index] = card;
@@ -42,12 +43,16 @@ function withServices(area, count) {
   return [{ ...area, height: area.height - height - Math.min(70, area.height * 0.1) }, boxes];
 }
 
-/** A cell holds a card and its clients: {x, y, width, height, strip: the height for the clients, below, centred}. */
-function cellsOf(count, { workload, topology }, area) {
-  const shape = workload === "broadcast" ? topology : "total";
+/** A cell holds a card and its clients: {x, y, width, height, strip: the height for the clients, below, centred}.
+ *  The cells have the shape of the suggested topology if the program uses no other `links`. */
+function cellsOf(count, config, links, area) {
+  const suggested = new Set(suggestedLinks(config, count).map(String));
+  const shape = suggested.size && links.every((link) => suggested.has(String(link))) ? config.topology : "total";
   if (count <= 2) return rows([count], area, count === 1 ? SINGLE_CARD : MAX_CARD).map((cell) => ({ ...cell, centred: true }));
   const inRing = count <= (shape === "total" ? MAX_IN_RING : 3) && ringCells(count, area);
   if (inRing) return inRing;
+  const hub = links.length === count - 1 ? links[0].find((index) => links.every((link) => link.includes(index))) : undefined;
+  if (shape === "total" && links.length && count <= MAX_IN_FRAME) return frameCells(count, hub, area);
   const tree = shape.startsWith("tree") && treeCells(count, branchesOf(shape), area);
   if (tree) return tree;
   const columns = shape === "grid" ? Math.ceil(Math.sqrt(count)) : Math.min(count, Math.ceil(Math.sqrt((count * area.width) / (1.3 * area.height))));
@@ -61,6 +66,24 @@ function ringCells(count, area) {
   const most = [Math.min(MAX_CARD.width, area.width * (area.width < NARROW ? 0.42 : 0.29)), Math.min(MAX_CARD.height + strip, area.height * 0.4)];
   const middle = area.y + area.height / 2;
   return ring(count, area, most, [64, strip + 34])?.map((box) => ({ ...box, strip, centred: true, below: box.y + box.height / 2 > middle + 1 }));
+}
+
+/** Cells along the edges of `area`, clockwise, which leaves the middle to the links. The node `hub`, if any, is in the middle. */
+function frameCells(count, hub, area) {
+  const around = hub === undefined ? count : count - 1;
+  const half = Math.ceil(around / 2) + 2;
+  const columns = Math.max(3, Math.min(half - 3, Math.round((half * area.width) / (area.width + 1.4 * area.height))));
+  const height = Math.max(3, half - columns);
+  const grid = rows(Array(height).fill(columns), area, MAX_CARD);
+  const range = (length) => [...Array(length).keys()];
+  const cells = [
+    ...range(columns - 1).map((column) => grid[column]), ...range(height - 1).map((row) => grid[row * columns + columns - 1]),
+    ...range(columns).map((column) => ({ ...grid.at(-1 - column), below: true })), ...range(height - 2).map((row) => grid[(height - 2 - row) * columns]),
+  ].slice(0, around);
+  if (hub === undefined) return cells;
+  const scale = Math.min(1.7, columns - 2, height - 2);
+  const size = { width: scale * grid[0].width, height: scale * grid[0].height };
+  return cells.toSpliced(hub, 0, { ...grid[0], ...size, x: area.x + (area.width - size.width) / 2, y: area.y + (area.height - size.height - grid[0].strip) / 2 });
 }
 
 /** One row for each level, with parents above their children; null if the widest level does not fit. */

@@ -18,7 +18,7 @@ export class Links extends Wires {
   constructor(boxes, nodes, pairs, config, area) {
     super(boxes, nodes, { has: () => true }, area);
     this.ids = serverIds(nodes);
-    this.pairs = [...pairs].map((pair) => [Math.floor(pair / PLACES), pair % PLACES]).filter(([a, b]) => boxes[a] !== HIDDEN && boxes[b] !== HIDDEN);
+    this.pairs = pairs.filter(([a, b]) => boxes[a] !== HIDDEN && boxes[b] !== HIDDEN);
     this.suggested = suggestedLinks(config, this.ids.length);
     /** Whether the last `draw` marked one side of a partition. */
     this.hasSides = false;
@@ -80,7 +80,7 @@ export class Links extends Wires {
     for (const link of this.all()) {
       const both = [this.name(link, false), this.name(link, true)];
       if (!both.some((name) => names.has(name)) || both.some((name) => down.has(name))) continue;
-      drawWire(context, link.points, theme.unknown, 2);
+      drawWire(context, link.points, theme.unknown, 1.5);
       this.marks.add("altered");
     }
   }

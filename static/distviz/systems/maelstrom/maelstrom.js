@@ -8,7 +8,7 @@ import { against, groupsText } from "../../stage/partition_groups.js";
 import { refinements } from "../../trace/cluster.js";
 import { SERVICE, SETUP_CLIENT, homeOf, impairmentText, partitionText, serverIds } from "./cluster.js";
 import { Body, OperationDetails } from "./inspector.js";
-import { adaptSegment, talkingNodes, talkingPairs } from "./segments.js";
+import { adaptSegment, talkingPairs } from "./segments.js";
 import { outsideLoad, statusLine } from "./status.js";
 
 export { Picture } from "./picture.js";
@@ -35,6 +35,10 @@ export function adapt(kernel) {
     tabs: () => kernel.tabs().map((tab) => (tab.key === "history" ? { ...tab, View: History } : tab)),
     logKinds: () => kernel.logKinds().map((kind) => ({ ...kind, title: { note: t("Standard error"), change: t("Reported state") }[kind.key] ?? kind.title })),
     anomalies: null,
+    hands() {
+      const usual = kernel.hands();
+      return this.desk?.system.recorded ? { ...usual, hands: [usual.hands[0], recordedReason()], uncut: recordedReason() } : usual;
+    },
     nodes: (desk) => shownNodes(desk.frame()?.nodes ?? [], desk.lanes.peek()[0].store).map(({ id }) => id).filter((id) => id !== SETUP_CLIENT),
     cutWords: ({ nodes, cut }) => partitionText(serverIds(nodes), cut),
     barred: (desk) => (desk.system.recorded ? recordedReason() : outsideLoad(desk.lanes.peek()[0].store, desk.cursor.peek())),
@@ -43,7 +47,8 @@ export function adapt(kernel) {
   };
 }
 
-/** Completes the system with what only a run knows. A recording on a server has no program to run, so nothing can be done to it. */
+/** Completes the system with what only a run knows. A recording on a server has no program to run, so nothing can be done to it.
+ *  trace/store.js calls `adaptSegment`, and the modules of the space-time diagram read `diagram`. */
 function prepare(data) {
   const [{ config, nodes, summary }] = data.runs;
   const recorded = Boolean(config.recording) && !data.feed;
@@ -69,7 +74,7 @@ function recordedReason() {
 
 /** All nodes but the services that are not used. */
 function shownNodes(nodes, store) {
-  const talking = talkingNodes(talkingPairs(store));
+  const talking = new Set(talkingPairs(store).flat());
   return nodes.filter(({ role }, index) => role !== SERVICE || talking.has(index));
 }
 

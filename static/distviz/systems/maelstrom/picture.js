@@ -7,17 +7,20 @@ import { drawCard, drawClient, isLeader, logRoom } from "./card.js";
 import { CLIENT, SERVER } from "./cluster.js";
 import { HIDDEN, arrange } from "./layout.js";
 import { Links } from "./links.js";
-import { failedNode } from "./phases.js";
-import { talkingNodes, talkingPairs } from "./segments.js";
+import { failedNode, testTimes } from "./phases.js";
+import { talkingPairs } from "./segments.js";
 import { stderrLines } from "./stderr.js";
 
 const TINY_CARD_PX = 44;
+/** About how many delivered messages are replayed in slow motion at once. More would hide those in flight. */
+const MAX_REPLAYED = 60;
 
 export class Picture extends Cards {
   draw(view) {
     const { store } = view;
     if (store !== this.store || store.entries.size !== this.loaded) this.#survey(store);
-    return super.draw(view);
+    const messages = store.segment(store.shownAt(view.t_ns))?.tables.messages?.id.length ?? 0;
+    return super.draw({ ...view, linger_ns: Math.min(view.linger_ns, (MAX_REPLAYED * store.window_ns) / Math.max(1, messages)) });
   }
 
   /** The services and links in use are known from the loaded segments, so that the layout does not change during playback. */
@@ -25,12 +28,12 @@ export class Picture extends Cards {
     const pairs = talkingPairs(store);
     const isServer = (id) => store.config.nodes.includes(id);
     const reportsState = store.segments().some(({ tables }) => tables.changes.some(({ node }) => isServer(node)));
-    if (store !== this.store || pairs.size !== this.pairs.size || reportsState !== this.reportsState) this.nodes = null;
-    Object.assign(this, { store, loaded: store.entries.size, pairs, reportsState });
+    if (store !== this.store || pairs.length !== this.pairs.length || reportsState !== this.reportsState) this.nodes = null;
+    Object.assign(this, { store, loaded: store.entries.size, pairs, reportsState, end_ns: testTimes(store).end_ns });
   }
 
   place(nodes) {
-    const boxes = arrange(nodes, this.store.config, talkingNodes(this.pairs), ...this.room);
+    const boxes = arrange(nodes, this.store.config, this.pairs, ...this.room);
     this.couriers.tiny = boxes[0].width < TINY_CARD_PX;
     return boxes;
   }
@@ -49,6 +52,13 @@ export class Picture extends Cards {
     return { waiting: this.waiting.has(id), failed: id === this.failed, lastLine: this.lines[place].at(-1) };
   }
 
+  /** Only the program's own timers, which end with the test. */
+  drawTimers(context, shown, timers, now_ns) {
+    if (shown.t_ns >= this.end_ns) return;
+    const own = [...timers].map(([id, pending]) => [id, pending.filter(({ name }) => name === "program")]).filter(([, pending]) => pending.length);
+    super.drawTimers(context, shown, new Map(own), now_ns);
+  }
+
   reachOf(box, place) {
     return this.nodes[place].role === CLIENT ? 0.9 : 3;
   }
@@ -56,7 +66,7 @@ export class Picture extends Cards {
   drawOne(context, box, view, place) {
     if (box === HIDDEN) return;
     if (view.node.role === CLIENT) return void drawClient(context, box, view, this.theme);
-    const hint = place === 0 && !this.reportsState ? [t("No state reported. Write to stderr:"), '@state {"key": "value"}'] : [];
+    const hint = place === 0 && !this.reportsState && !view.failed ? [t("No state reported. Write to stderr:"), '@state {"key": "value"}'] : [];
     drawCard(context, box, { ...view, lines: this.lines[place], hint }, this.theme);
     this.nodeEntries[place] = view.ills.map(markEntry);
   }

@@ -42,7 +42,7 @@ export function Outcome({ lane: { run } }) {
     ${stable && html`<${Figures} title=${t("Stable latency")} about=${t("The time from an element's acknowledgement to the start of the last read that missed it.")}
       figures=${times([[t("minimum"), stable["0"]], [t("median"), stable["0.5"], true], ["p95", stable["0.95"]], ["p99", stable["0.99"]], [t("maximum"), stable["1"], true]])} />`}
     ${latency?.count > 0 && html`<${Figures} title=${t("Operation latency")} figures=${times([[t("mean"), latency.mean], [t("median"), latency.p50], ["p99", latency.p99], [t("maximum"), latency.max]])} />`}
-    ${lag && html`<${Figures} title=${t("Host lag")} about=${t("How much later than planned distviz delivered messages. It adds to the measured latencies.")}
+    ${lag && operations.count > 0 && html`<${Figures} title=${t("Host lag")} about=${t("How much later than planned distviz delivered messages. It adds to the measured latencies.")}
       figures=${times([[t("mean"), lag.mean], ["p99", lag.p99], [t("maximum"), lag.max]])} />`}
     <div class="results-proof provenance"><p>${t("Seed {seed}; the test took {span}.", { seed: run.seed, span: span(run.duration_ns) })}</p><${Provenance} run=${run} /></div>`;
 }

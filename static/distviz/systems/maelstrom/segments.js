@@ -1,5 +1,6 @@
 // Adapts the segments of a test to the stage as they are decoded.
 
+import { CLIENT, homeOf } from "./cluster.js";
 import { sentenceText, setText } from "./program_text.js";
 
 /** The name of a message's only field, which holds its body. It is empty, so that tooltips show just the body. */
@@ -11,7 +12,7 @@ const RANGES_IN_A_LINE = 8;
 
 /** Changes `segment` in place. A run numbers its message kinds as they appear, and has one for each combination of type and fields. They
  *  become one kind for each type, which is added to `kinds`, so the numbers hold for all runs on the stage. */
-export function adaptSegment(segment, kinds, { workload }) {
+export function adaptSegment(segment, kinds, { workload, nodes }) {
   const { tables, meta } = segment;
   const numbers = (meta.kinds ?? []).map(({ title }) => kindNumber(kinds, title));
   const { kind, src, dst } = tables.messages;
@@ -23,18 +24,17 @@ export function adaptSegment(segment, kinds, { workload }) {
     if (src[row] !== dst[row]) segment.pairs.add(Math.min(src[row], dst[row]) * PLACES + Math.max(src[row], dst[row]));
   }
   tables.breaches = tables.breaches.map((row) => ({ ...row, template: "{text}", values: { text: sentenceText(row) } }));
-  if (!SET_WORKLOADS.includes(workload)) return;
-  for (const operation of tables.operations) if (Array.isArray(operation.result)) operation.resultText = readText;
+  for (const operation of tables.operations) {
+    operation.server = nodes[homeOf({ id: operation.client, role: CLIENT }, nodes.length)];
+    if (SET_WORKLOADS.includes(workload) && Array.isArray(operation.result)) operation.resultText = readText;
+  }
 }
 
-/** The pairs of nodes that exchange messages in the loaded segments, as `low * PLACES + high` of their indices. */
+/** The pairs [low, high] of the indices of nodes that exchange messages in the loaded segments. */
 export function talkingPairs(store) {
-  return new Set(store.segments().flatMap(({ pairs }) => [...pairs]));
-}
-
-/** The indices of the nodes in `pairs`. */
-export function talkingNodes(pairs) {
-  return new Set([...pairs].flatMap((pair) => [Math.floor(pair / PLACES), pair % PLACES]));
+  const keys = new Set();
+  for (const { pairs } of store.segments()) for (const key of pairs) keys.add(key);
+  return [...keys].sort((a, b) => a - b).map((key) => [Math.floor(key / PLACES), key % PLACES]);
 }
 
 function kindNumber(kinds, title) {

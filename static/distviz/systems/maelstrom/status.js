@@ -1,6 +1,7 @@
 // The status line of a test: its phase, what the clients see, the active faults and the verdict.
 
 import { moment, number, span } from "../../lib/format.js";
+import { signal } from "../../lib/html.js";
 import { DEGRADED, HEALTHY, VIOLATION, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
 import { say } from "../../inspector/values.js";
@@ -13,13 +14,17 @@ import { sentenceText } from "./program_text.js";
 const WINDOW_NS = 1e9;
 const TONES = { [HEALTHY]: "ok", [DEGRADED]: "unknown", [VIOLATION]: "failed" };
 
+/** The check whose counterexample the history is to show next, or null. */
+export const requestedCheck = signal(null);
+
 /** See `standing` in stage/adapters.js. */
-export function statusLine(lane, t_ns) {
+export function statusLine(lane, t_ns, { tab }) {
   const { run, store } = lane;
   const frame = clusterFrame(store, t_ns);
   if (!frame) return null;
   const phase = phaseOf(store, frame);
-  if (phase === "finished") return verdictStatus(run);
+  const evidence = evidenceStep(run, tab?.value);
+  if (phase === "finished") return { ...verdictStatus(run), next: evidence };
   const faults = activeFaults(frame);
   const late = frame.open.filter(({ invoked_ns }) => t_ns - invoked_ns >= Math.max(WINDOW_NS, 10e6 * store.config.network.latency_ms));
   const waiting = late.length > 0 && tn("{count} operation has been pending for {time}", "{count} operations have been pending for up to {time}",
@@ -29,7 +34,7 @@ export function statusLine(lane, t_ns) {
   return {
     ...status(faults.length || waiting ? DEGRADED : HEALTHY, phaseTitle(phase), clauses.join(t("; "))),
     more: valid ? t("Verdict at {time}: {verdict}.", { time: moment(endOf(store), store.duration_ns), verdict: verdictTitle(valid).toLowerCase() }) : "",
-    remedy: faults.find(({ remedy }) => remedy)?.remedy, next: run.can_act && phase === "load" ? undefined : evidenceStep(run),
+    remedy: faults.find(({ remedy }) => remedy)?.remedy, next: run.can_act && phase === "load" ? undefined : evidence,
   };
 }
 
@@ -42,7 +47,7 @@ export function outsideLoad(store, t_ns) {
 
 /** Opens the history with the counterexample of `check`. */
 export function showCounterexample(desk, check) {
-  desk.requestedCheck = check;
+  requestedCheck.value = check;
   desk.tab.value = "history";
 }
 
@@ -63,21 +68,21 @@ function verdictStatus(run) {
   const count = output.operations.count;
   if (!check) {
     const facts = tn("every check passed on {count} operation", "every check passed on {count} operations", count, { count: number(count) });
-    return { ...status(HEALTHY, t("Finished, valid"), facts), next: evidenceStep(run) };
+    return status(HEALTHY, t("Finished, valid"), facts);
   }
   const facts = sentenceText(check).replace(/[.。]$/, "");
-  if (check.verdict !== "no") return { ...status(DEGRADED, t("Finished, no verdict"), facts), next: evidenceStep(run) };
+  if (check.verdict !== "no") return status(DEGRADED, t("Finished, no verdict"), facts);
   const failed = check.group === "protocol" ? status(VIOLATION, t("Finished, invalid"), facts)
     : { ...status(VIOLATION, t("Finished, invalid"), t("the check “{title}” failed", { title: say(check.title) })), more: sentenceText(check) };
-  return { ...failed, besides: status(HEALTHY, phaseTitle("finished"), ""), next: evidenceStep(run) };
+  return { ...failed, besides: status(HEALTHY, phaseTitle("finished"), "") };
 }
 
 /** The step that leads to the evidence for the verdict. */
-function evidenceStep(run) {
+function evidenceStep(run, tab) {
   if (!run.summary?.output) return undefined;
   const check = decidingCheck(run);
   if (check?.conflict?.length) return { title: t("Show the counterexample"), run: (desk) => showCounterexample(desk, check) };
-  return { title: t("View results"), run: (desk) => (desk.tab.value = "results") };
+  return tab === "results" ? undefined : { title: t("View results"), run: (desk) => (desk.tab.value = "results") };
 }
 
 function progressText(phase, store, { t_ns, open }) {
