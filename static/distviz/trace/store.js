@@ -95,7 +95,8 @@ export class TraceStore {
   /** Take in one Segment as it was sent. One that is held already is ignored: it is the same. */
   async put(number, payload) {
     if (this.has(number)) return;
-    const segment = await this.#decoded(payload);
+    const segment = await this.decode(payload);
+    this.system?.adaptSegment?.(segment);
     if (this.has(number)) return;
     // A copy of the payload: what the socket hands over is a view of a larger buffer.
     this.entries.set(number, { segment, payload: payload.slice(), bytes: bytesOf(segment.tables) });
@@ -149,15 +150,10 @@ export class TraceStore {
     }
   }
 
-  async #decoded(payload) {
-    const segment = await this.decode(payload);
-    this.system?.adaptSegment?.(segment);
-    return segment;
-  }
-
   #revive(entry) {
     if (!entry.payload) return Promise.resolve(null);
-    entry.reviving ??= this.#decoded(entry.payload).then((segment) => {
+    entry.reviving ??= this.decode(entry.payload).then((segment) => {
+      this.system?.adaptSegment?.(segment);
       for (const name of HEAVY) if (name in segment.tables) entry.segment.tables[name] = segment.tables[name];
       entry.reviving = null;
       this.#forget();

@@ -16,6 +16,11 @@ export function isLeader({ state, fields }) {
   return state !== "down" && ROLE_FIELDS.some((name) => typeof fields[name] === "string" && fields[name].toLowerCase() === "leader");
 }
 
+/** Whether a card has room for larger text, and for a hint. */
+export function isLargeCard({ width, height }) {
+  return width >= 170 && height >= 90;
+}
+
 /** How many lines of standard error a card of this size can show at most. */
 export function logRoom({ width, height }) {
   return width < 110 ? 0 : Math.max(0, Math.floor((height - 36) / LOG_LINE));
@@ -23,7 +28,7 @@ export function logRoom({ width, height }) {
 
 /** `view`: {node, ills, selected, hovered, failed: its error ended the test, lines: of standard error, hint: lines to show without state} */
 export function drawCard(context, box, view, theme) {
-  const isLarge = box.width >= 170 && box.height >= 90;
+  const isLarge = isLargeCard(box);
   const head = Math.min(box.height, isLarge ? 30 : box.height >= 56 ? 24 : 19);
   const hasBody = box.height - head >= 14 && box.width >= 44;
   drawFrame(context, box, hasBody ? head : box.height, view, theme);

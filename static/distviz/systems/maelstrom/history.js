@@ -23,7 +23,7 @@ export function History({ desk }) {
     requestedCheck.value = null;
     const last = state.model.operations.findLast(({ id }) => requested.conflict.includes(id));
     desk.pause();
-    if (last) desk.seek(last.invoked_ns);
+    if (last) desk.seek(last.completed_ns ?? last.invoked_ns);
   }, [run.id, Boolean(run.summary), requested]);
   return html`<${ActorHistory} desk=${desk} />`;
 }

@@ -10,6 +10,7 @@ const MAX_IN_RING = 9;
 const MAX_IN_FRAME = 40;
 const MAX_CARD = { width: 300, height: 190 };
 const SINGLE_CARD = { width: 520, height: 300 };
+const TREE_CARD = { width: 180, height: 68 };
 const MIN_TREE_CELL = 52;
 const CHIP = { width: 32, height: 17, gap: 5 };
 const NARROW = 560;
@@ -75,10 +76,12 @@ function frameCells(count, hub, area) {
   const columns = Math.max(3, Math.min(half - 3, Math.round((half * area.width) / (area.width + 1.4 * area.height))));
   const height = Math.max(3, half - columns);
   const grid = rows(Array(height).fill(columns), area, MAX_CARD);
+  // The last row has its clients below it, so the rows at the sides move up to keep the cards evenly apart.
+  const side = (row, column) => ({ ...grid[row * columns + column], y: grid[row * columns].y - (grid[0].strip * row) / (height - 1) });
   const range = (length) => [...Array(length).keys()];
   const cells = [
-    ...range(columns - 1).map((column) => grid[column]), ...range(height - 1).map((row) => grid[row * columns + columns - 1]),
-    ...range(columns).map((column) => ({ ...grid.at(-1 - column), below: true })), ...range(height - 2).map((row) => grid[(height - 2 - row) * columns]),
+    ...range(columns - 1).map((column) => grid[column]), ...range(height - 1).map((row) => side(row, columns - 1)),
+    ...range(columns).map((column) => ({ ...grid.at(-1 - column), below: true })), ...range(height - 2).map((row) => side(height - 2 - row, 0)),
   ].slice(0, around);
   if (hub === undefined) return cells;
   const scale = Math.min(1.7, columns - 2, height - 2);
@@ -91,10 +94,10 @@ function treeCells(count, branches, area) {
   const levels = [];
   for (let left = count, size = 1; left > 0; left -= size, size *= branches) levels.push(Math.min(left, size));
   if (area.width / Math.max(...levels) < MIN_TREE_CELL) return null;
-  const cells = rows(levels, area, MAX_CARD);
+  const cells = rows(levels, area, TREE_CARD);
   const [last, widest] = [levels.at(-1), Math.max(...levels)];
   // A last level that is partly filled belongs to the first parents, so it starts on the left.
-  const leftmost = rows(levels.map(() => widest), area, MAX_CARD).slice(-widest);
+  const leftmost = rows(levels.map(() => widest), area, TREE_CARD).slice(-widest);
   return [...cells.slice(0, count - last), ...leftmost.slice(0, last)];
 }
 
@@ -102,10 +105,10 @@ function treeCells(count, branches, area) {
 function rows(counts, area, most) {
   const pitchY = area.height / counts.length;
   const strip = Math.max(9, Math.min(52, pitchY * (pitchY < 80 ? 0.28 : 0.3)));
-  const height = Math.min(most.height + strip, pitchY - Math.min(30, pitchY * 0.06));
   return counts.flatMap((count, row) => {
     const pitchX = area.width / count;
     const width = Math.min(most.width, count === 1 ? pitchX : pitchX * (pitchX < 90 ? 0.78 : 0.68));
+    const height = Math.min(Math.min(most.height, width) + strip, pitchY - Math.min(30, pitchY * 0.06));
     return Array.from({ length: count }, (_, column) => ({
       x: area.x + (column + 0.5) * pitchX - width / 2, y: area.y + (row + 0.5) * pitchY - height / 2, width, height, strip }));
   });

@@ -3,7 +3,7 @@
 import { t } from "../../lib/text.js";
 import { markEntry, swatch } from "../../marks/legend_entries.js";
 import { Picture as Cards } from "../../pictures/cards.js";
-import { drawCard, drawClient, isLeader, logRoom } from "./card.js";
+import { drawCard, drawClient, isLargeCard, isLeader, logRoom } from "./card.js";
 import { CLIENT, SERVER } from "./cluster.js";
 import { HIDDEN, arrange } from "./layout.js";
 import { Links } from "./links.js";
@@ -77,6 +77,7 @@ export class Picture extends Cards {
       this.waiting.size > 0 && { key: "waiting", words: t("client waiting for a reply"), draw: swatch((theme) => theme.unknown) },
       nodes.some(isLeader) && { key: "leader", words: t("reports that it is the leader"), draw: swatch((theme) => theme.accent) },
       this.wires.hasSides && { key: "side", words: t("partitioned from the rest"), draw: swatch((theme) => theme.failedSoft, (theme) => theme.failed, [3, 2]) },
+      !this.reportsState && !isLargeCard(this.boxes[0]) && { key: "state", words: t("no @state reported: select a node to see how") },
     ];
   }
 
