@@ -9,6 +9,7 @@ from pathlib import Path
 
 from simulator.judges.telling.jepsen import edn_lines
 from simulator.maelstrom.entries import RecordingError
+from simulator.maelstrom.outputs import Log
 from simulator.maelstrom.recording import FORMAT, ProgramRecording
 from simulator.programs.command import ProgramError
 from simulator.programs.recorded_run import RecordedRun
@@ -40,6 +41,15 @@ def save(folder: Path, replayed: Replayed, results: Mapping[str, object]) -> Non
         if link.is_symlink() or not link.exists():
             temporary.symlink_to(folder.relative_to(link.parent))
             temporary.replace(link)
+
+
+def write_recorded_logs(folder: Path, recording: ProgramRecording) -> None:
+    """Write the nodes' logs of a test that ran without a folder. They have only the lines that were recorded."""
+    logs: list[list[str]] = [[] for _node in recording.header.config.nodes]
+    for entry in recording.entries():
+        logs[entry.node] += [f"{output.text}\n" for output in entry.outputs if isinstance(output, Log)]
+    for node, lines in zip(recording.header.config.nodes, logs, strict=True):
+        (folder / LOGS / f"{node}.log").write_text("".join(lines), encoding="utf-8", errors="replace")
 
 
 def load(path: Path) -> RecordedRun:

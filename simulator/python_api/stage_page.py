@@ -1,4 +1,4 @@
-"""Builds the HTML file of a stage from unsaved models. Only the process of stage_process.py imports this module."""
+"""Builds the HTML file of a stage from unsaved models. Only processes that call `stage_process.set_up_django` import this module."""
 
 import sys
 import sysconfig
@@ -44,13 +44,13 @@ def page(request: Request) -> str:
     if request.folder:
         folder.refresh(request.folder)
     _import_fresh(request.systems)
-    runs = [_run(lane, number) for number, lane in enumerate(request.lanes)]
+    runs = [unsaved_run(lane, number) for number, lane in enumerate(request.lanes)]
     comparison = _comparison(runs) if len(runs) > 1 else None
     max_bytes = html_file.MAX_BLOCKS // len(runs)
     blocks = [bundle_payloads(lane.payloads.copy, max_bytes, ZLIB_LEVEL).block for lane in request.lanes]
     beats_ns = [int(str(beat["at_ns"])) for beat in stage_beats(runs, comparison, display.ANONYMOUS)]
     explanations = [_explanations(run, lane, beats_ns) for run, lane in zip(runs, request.lanes, strict=True)]
-    verdicts = [_verdicts(run, lane) for run, lane in zip(runs, request.lanes, strict=True)]
+    verdicts = [lane_verdicts(run, lane) for run, lane in zip(runs, request.lanes, strict=True)]
     return html_file.assemble(comparison or runs[0], runs, "", blocks, (explanations, verdicts), request.at_ns)
 
 
@@ -65,7 +65,7 @@ def _import_fresh(systems: bytes) -> None:
             del sys.modules[name]
 
 
-def _run(lane: Lane, number: int) -> Run:
+def unsaved_run(lane: Lane, number: int) -> Run:
     """A finished run. Its id and date are fixed, so that executing a notebook again gives the same output."""
     digest = str(lane.summary["digest"])
     run = Run(
@@ -75,7 +75,7 @@ def _run(lane: Lane, number: int) -> Run:
         segment_count=len(lane.payloads), progress_ns=lane.plan.duration_ns)
     flags = worker.flagged(run, cast(Playing, lane), lane.summary)  # it reads only `told` and `quorums`
     run.summary = lane.summary | flags | advice_for(run)
-    _unredacted(run)
+    unredacted(run)
     return run
 
 
@@ -84,11 +84,11 @@ def _comparison(runs: list[Run]) -> Comparison:
     comparison = Comparison(id=_id(*(run.digest for run in runs)), created=EPOCH, title=document["title"], document=document)
     for run in runs:
         run.comparison = comparison
-    _unredacted(comparison)
+    unredacted(comparison)
     return comparison
 
 
-def _unredacted(item: Run | Comparison) -> None:
+def unredacted(item: Run | Comparison) -> None:
     """Fill the caches that redaction would query: no challenge grades the bug, and the recording is the user's own file."""
     item.__dict__.update(secret=None, recordings_of=[Recording(visibility=Visibility.PUBLIC)])
 
@@ -99,7 +99,8 @@ def _explanations(run: Run, lane: Lane, beats_ns: list[int]) -> list[JsonObject]
     return explanations_of_unsaved(run, beats_ns, lane.programs) if wanted else []
 
 
-def _verdicts(run: Run, lane: Lane) -> JsonObject | None:
+def lane_verdicts(run: Run, lane: Lane) -> JsonObject | None:
+    """What the checkers say about the history, or None if none applies."""
     return None if lane.told is None else verdicts_of(run, lane.told.copy)
 
 

@@ -81,7 +81,7 @@ def serve() -> None:
     """The main function of the process."""
     requests, responses = sys.stdin.buffer, os.fdopen(os.dup(1), "wb")
     os.dup2(os.open(os.devnull, os.O_WRONLY), 1)  # a custom system may print
-    _set_up_django()
+    set_up_django()
     from simulator.python_api.stage_page import page
 
     with suppress(EOFError, BrokenPipeError, pickle.UnpicklingError), responses:  # the parent has exited
@@ -99,7 +99,7 @@ def serve() -> None:
             responses.flush()
 
 
-def _set_up_django() -> None:
+def set_up_django() -> None:
     """Use the server's settings without its services. The environment may configure the user's own project, so it is not read."""
     import django
     from django.conf import settings

@@ -8,7 +8,7 @@ from simulator.web.browser_modules import DYNAMIC_IMPORT, IMPORT, without_commen
 
 SCREENS = (
     "stage", "spacetime", "inspector", "history", "experiment", "hunt", "setup", "authoring", "results", "gallery", "home", "player", "recordings", "story",
-    "challenge", "course", "lesson", "sharing")
+    "challenge", "course", "lesson", "sharing", "live")
 FLOORS = {name: number for number, floor in enumerate((
     ("lib",), ("trace",), ("marks",), ("layouts",), ("pictures",), ("controls",), SCREENS, ("systems",), ("main.js",),
 )) for name in floor}

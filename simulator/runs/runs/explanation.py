@@ -1,7 +1,7 @@
 """Why something happened in a Run: computed again up to the event, and asked of the engine's causality."""
 
 from collections.abc import Callable, Iterable, Mapping
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import count
 from uuid import UUID
 
@@ -79,6 +79,13 @@ def explanations_of_unsaved(run: Run, moments_ns: Iterable[int], inputs: Mapping
         return []
     causality = _told(run, inputs=inputs)
     return [_explained(run, causality, event) for event in _notable(run, causality.story, moments_ns)]
+
+
+def explainer_of_unsaved(run: Run, inputs: Mapping[str, object]) -> Callable[[int], dict[str, object]]:
+    """Explains any event of a finished run that is not in the database. Raises Mistake if the run is too long."""
+    if run.summary["events"] > STORY_EVENTS_AT_MOST:
+        raise Mistake("run", Phrase(N_("Only runs of at most {most:,} events can be explained here."), most=STORY_EVENTS_AT_MOST), status=413)
+    return partial(_explained, run, _told(run, inputs=inputs))
 
 
 def _explanations(run: Run, moments_ns: list[int]) -> list[dict]:

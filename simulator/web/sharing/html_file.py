@@ -100,6 +100,17 @@ def assemble(subject: Run | Comparison, lanes: Sequence[Run], original: str, blo
     return _render(display.title_of(subject), system, packed, blocks)
 
 
+def served_page(title: str, system: str, entry: str, style: str) -> str:
+    """The page without a run. Its module `entry` fetches runs from the page's own origin, and `style` is one more stylesheet."""
+    modules = _modules(system, entry)
+    languages = {}
+    for language, _name in settings.LANGUAGES:
+        with translation.override(language):
+            languages[language] = {"texts": _texts("\n".join(modules.values()))}
+    content = {"languages": languages, "made_in": shown.language(), "modules": modules}
+    return _render(title, system, zlib.compress(json.dumps(content).encode(), 1), [], f"{POLICY}; connect-src 'self'", style)
+
+
 def _in_languages(
         subject: Run | Comparison, lanes: Sequence[Run], original: str, sources: str, analyses: Analyses) -> dict[str, JsonObject]:
     """The localised content by language: {"page_data", "explanations": [{event: WHY} per lane], "verdicts": [per lane | null], "texts"}."""
@@ -145,25 +156,25 @@ def _texts_in(_language: str, sources: str) -> JsonObject:
             if any(map(occurs, {text, json.dumps(text, ensure_ascii=False)[1:-1]}))}
 
 
-def _modules(system: str) -> dict[str, str]:
+def _modules(system: str, entry: str = ENTRY) -> dict[str, str]:
     """The sources of the stage's modules by import name, starting with the one that opens the file."""
     facts = shown.system(system)
     if facts is None:
         raise Mistake("system", N_("This run's system is no longer available."), status=409)
     stage, own = STAGES[facts["kernel"]], system_entry(system)
-    opening = [f'import {{ start }} from "{stage}";', f'import {{ open }} from "{ENTRY}";', "open(start);"]
+    opening = [f'import {{ start }} from "{stage}";', f'import {{ open }} from "{entry}";', "open(start);"]
     if own:
         opening[2:] = [f'import * as own from "{own}";', "open(start, own);"]
-    return {"opening": "\n".join(opening), **bundle(ENTRY, stage, *([own] if own else []))}
+    return {"opening": "\n".join(opening), **bundle(entry, stage, *([own] if own else []))}
 
 
-def _render(title: str, system: str, content: bytes, blocks: Sequence[bytes]) -> str:
+def _render(title: str, system: str, content: bytes, blocks: Sequence[bytes], policy: str = POLICY, style: str = "") -> str:
     """The page. Its script nonce is a hash of the content, so that a title cannot contain it."""
     nonce = sha256(content).hexdigest()[:32]
-    styles = filter(None, [*STYLES, system_file(system, "stage.css")])
+    styles = filter(None, [*STYLES, system_file(system, "stage.css"), style])
     packed = ((b64encode(block).decode(),) for block in (content, *blocks))
     return format_html(
-        PAGE, language=shown.language(), title=title, nonce=nonce, policy=POLICY.format(nonce=nonce),
+        PAGE, language=shown.language(), title=title, nonce=nonce, policy=policy.format(nonce=nonce),
         needs=_("This page needs JavaScript."),
         unread=_("This file is damaged, or the browser is too old to play it."),
         icon=b64encode(_static("distviz/favicon.svg").encode()).decode(), light=_inline("distviz/style/tokens.css"),

@@ -23,7 +23,8 @@ export function nodesOf(desk, id) {
 export function barred(desk) {
   const lanes = desk.lanes.value;
   if (desk.readOnly) return t("This run is read-only: you cannot apply actions to it.");
-  if (desk.kernel?.barred?.(desk)) return desk.kernel.barred(desk);
+  const own = desk.local ? desk.local.barred() : desk.kernel?.barred?.(desk);
+  if (own) return own;
   if (desk.cursor.peek() >= desk.duration_ns) return t("The run has reached its end. Rewind to apply an action.");
   if (lanes.every(({ run }) => run.can_act)) return "";
   if (!desk.who?.may_create) return t("Sign in to apply actions to this run.");

@@ -12,7 +12,8 @@ import { possible } from "./actions.js";
 import { zoomCommands } from "./timeline_span.js";
 import { alternatives, compareWith } from "./alternatives.js";
 
-const ACTS = new Set(["act", "parent", "partition", "heal", "share", "save-svg", "save-gif", "follow-me"]); // what a stage that only shows leaves out
+const ACTS = new Set(["act", "parent", "partition", "heal"]); // what a stage that only shows leaves out
+const SERVED = new Set(["share", "save-svg", "save-gif", "follow-me"]); // these need a distviz server
 
 /** The general commands: [{key, keys: [key names], title, run, reason}]. */
 export function commands(desk, acting) {
@@ -53,7 +54,8 @@ export function commands(desk, acting) {
     ["help", ["?"], t("Help"), () => (desk.dialog.value = "help")],
     ["unselect", ["Escape"], t("Clear selection"), () => giveUp(desk)],
   ];
-  return list.filter(([key]) => !desk.readOnly || !ACTS.has(key)).map(([key, keys, title, run, reason = ""]) => ({ key, keys, title, run, reason }));
+  const offered = list.filter(([key]) => !(desk.readOnly && ACTS.has(key)) && !(desk.reader && SERVED.has(key)));
+  return (desk.local?.commands(offered) ?? offered).map(([key, keys, title, run, reason = ""]) => ({ key, keys, title, run, reason }));
 }
 
 /** The views of the stage, in the order of their tabs: [{key, title}]. */

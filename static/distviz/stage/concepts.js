@@ -26,7 +26,7 @@ export function useConceptCommands(desk, query) {
   const words = query.toLowerCase().split(/[\s-]+/).filter(Boolean);
   const typed = words.length > 0;
   useEffect(() => {
-    if (!typed || !desk.concepts || desk.readOnly) return;
+    if (!typed || !desk.concepts || desk.reader) return;
     desk.allConcepts ??= fetch("/search-index/").then((response) => response.json()).then(({ concepts }) => concepts);
     desk.allConcepts.then(setKnown, () => (desk.allConcepts = null));
   }, [typed]);

@@ -74,8 +74,8 @@ export function start(root, data, kernel) {
     },
   };
   const feeder = data.feed?.(heard) ?? new Feeder(data.socket, heard);
-  const acting = desk.readOnly ? onlooker(desk) : new Acting(desk, feeder);
-  Object.assign(desk, { feed: feeder, connection: feeder.connection, lesson: desk.readOnly ? null : new Lesson(desk, acting, feeder) });
+  const acting = desk.local?.attach(desk) ?? (desk.readOnly ? onlooker(desk) : new Acting(desk, feeder));
+  Object.assign(desk, { feed: feeder, connection: feeder.connection, lesson: desk.reader ? null : new Lesson(desk, acting, feeder) });
   giveAddresses(desk, data.address);
   const pictures = [];
   root.textContent = "";
@@ -156,6 +156,7 @@ function Stage({ desk, acting, pictures }) {
       <${Tools} desk=${desk} acting=${acting} inspecting=${inspecting} />
     </header>
     ${desk.lesson && html`<${LessonStrip} desk=${desk} />`}
+    ${desk.local && html`<${desk.local.Strip} desk=${desk} />`}
     <div class="stage-body">
       <div class="stage-main">
         <${panels.VerdictStrip} desk=${desk} acting=${acting} />
@@ -176,9 +177,9 @@ function Stage({ desk, acting, pictures }) {
 }
 
 /** Where an experiment of what is shown begins, changes to its scenario and its objective included; null where there are no numbers to compare. */
-function experimentOf({ system, lanes, readOnly }) {
+function experimentOf({ system, lanes, reader }) {
   const [first] = lanes.value;
-  return first && !readOnly && system.experiments ? `/experiments/new/?run=${first.run.id}` : null;
+  return first && !reader && system.experiments ? `/experiments/new/?run=${first.run.id}` : null;
 }
 
 function Tools({ desk, acting, inspecting }) {
@@ -195,7 +196,7 @@ function Tools({ desk, acting, inspecting }) {
     ${hunt && html`<a class="button quiet icon" href=${hunt} aria-label=${t("Hunt: search other seeds for violations")} title=${t("Hunt: search other seeds for violations")}>${icon("target")}</a>`}
     ${experiment && html`<a class="button quiet icon" href=${experiment} aria-label=${t("Experiment: compare configurations over many seeds")} title=${t("Experiment: compare configurations over many seeds")}>${icon("grid")}</a>`}
     ${cutAllowed(desk) && tool("scissors", t("Draw a network partition"), "P", () => partition(desk, acting, []), desk.cutting.value ? "true" : "false")}
-    ${desk.readOnly ? html`<${ReaderTools} desk=${desk} />` : html`<${ShareTools} desk=${desk} />`}
+    ${desk.reader ? html`<${ReaderTools} desk=${desk} />` : html`<${ShareTools} desk=${desk} />`}
     ${desk.lesson && desk.who?.may_create && desk.lesson.state.value?.role !== "follows" && tool("class", t("Follow me"), t("share your view live with a class"), () => desk.lesson.lead(), desk.lesson.state.value?.role === "leads" ? "true" : null)}
     ${tool("search", t("Find a command"), "Ctrl+K", () => (desk.dialog.value = "palette"))}
     ${tool("help", t("Help"), "?", () => (desk.dialog.value = "help"))}
@@ -243,7 +244,7 @@ function Views({ desk, acting, pictures }) {
       ${kernel.Beside && html`<${kernel.Beside} desk=${desk} />`}`)}
     ${kernel.tabs().map(({ key, View }) => view(key, current === key && guarded(View, { desk, acting })))}
     ${view("charts", current === "charts" && guarded(Charts, { lanes: desk.lanes, cursor, readout: desk.readout, frames: () => desk.frames(), seek, kernel, system }))}
-    ${view("results", current === "results" && guarded(Results, { lanes: desk.lanes, cursor, kernel, system, open: (row) => desk.explain(row), experiment: experimentOf(desk), readOnly: desk.readOnly }))}
+    ${view("results", current === "results" && guarded(Results, { lanes: desk.lanes, cursor, kernel, system, open: (row) => desk.explain(row), experiment: experimentOf(desk), readOnly: Boolean(desk.reader) }))}
     ${view("log", current === "log" && html`<${Log} desk=${desk} />`)}
   </div>`;
 }

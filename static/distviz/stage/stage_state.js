@@ -28,6 +28,8 @@ export class Desk {
     this.system = system;
     /** On a stage that only shows, in a frame or in a file: {original: the address of the real one, or null; languages, language: of a file}; else null. */
     this.reader = read_only ? { original: more.original, languages: more.languages, language: more.language, serverless: more.serverless, inline: more.inline } : null;
+    /** In the page of `distviz maelstrom --open`, which is a reader that can act: see live/tests.js; else null. */
+    this.local = more.local ?? null;
     /** Whether no other computer can reach the server. */
     this.loopback = loopback === true;
     learnTimes(system);
@@ -84,7 +86,17 @@ export class Desk {
   }
 
   get readOnly() {
-    return this.reader !== null;
+    return this.reader !== null && !this.local;
+  }
+
+  /** For lanes of another length. A timeline that showed the whole run still does. */
+  setDuration(duration_ns) {
+    const { from_ns, until_ns } = this.span.peek();
+    const whole = until_ns - from_ns >= this.duration_ns || until_ns > duration_ns;
+    this.duration_ns = this.clock.duration_ns = duration_ns;
+    if (whole) this.span.value = wholeOf(duration_ns);
+    this.clock.seek(this.clock.t_ns);
+    this.#show();
   }
 
   /** Let wall time pass; the cursor waits where a lane has not yet received what comes next. */

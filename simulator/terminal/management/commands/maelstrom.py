@@ -4,6 +4,7 @@ import json
 import shlex
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 from typing import cast
@@ -24,6 +25,7 @@ from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM,
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.browser import show
 from simulator.terminal.command import TerminalCommand
+from simulator.terminal.maelstrom_live import LivePage
 from simulator.terminal.maelstrom_report import EXIT_CODES, Preface, results_document, write_test
 from simulator.terminal.page import Page
 from simulator.terminal.process import command_line
@@ -77,8 +79,11 @@ class Command(TerminalCommand):
 
     def handle(self, *args: object, **options: object) -> None:
         """Run the subcommand, and exit with its verdict."""
+        self.live = LivePage(self)
         try:
-            code = getattr(self, f"_{options['verb']}")()
+            with closing(self.live):
+                code = getattr(self, f"_{options['verb']}")()
+                self.live.serve()
         except (ProgramError, DistvizError, Mistake) as error:
             raise CommandError(str(error), returncode=NO_VERDICT) from None
         except BrokenPipeError:
@@ -93,12 +98,14 @@ class Command(TerminalCommand):
         """Run one test, save and print its results, and return the exit code."""
         folder = self.new_folder(trial)
         trial = replace(trial, logging=self.logging(folder))
+        if self.options["open"]:
+            self.live.begin(trial)
         with self.start() as progress:
-            recorded = run_test(trial, _Bar(progress, trial))
+            recorded = (self.live.run if self.options["open"] else run_test)(trial, _Bar(progress, trial))
             replayed, results = self.check_and_save(recorded, folder)
         self.report(replayed, results, folder)
         if self.options["open"]:
-            show(self, replayed.html, trial.config.workload)
+            self.live.finish(replayed, folder)
         return EXIT_CODES[cast(bool | str, results["valid"])]
 
     def new_folder(self, trial: Trial) -> Path | None:
