@@ -21,7 +21,9 @@ ERRORS = {
     "swapped": N_("{node} addressed a reply to itself: {line}. Swap src and dest when you reply."),
     "too_deep": N_("{node} wrote a message that is nested more than 100 levels deep."),
     "no_init_ok": N_("{node} did not reply to init within {seconds} s. Read a line from standard input, and write a message with the "
-                     "type init_ok and in_reply_to to standard output."),
+                     "type init_ok and in_reply_to to standard output. If the program only starts slowly, raise --init-timeout."),
+    "init_unread": N_("{node} did not read init from standard input within {seconds} s. If the program starts slowly, compile it "
+                      "beforehand or raise --init-timeout."),
     "no_setup_reply": N_("{node} did not reply to {request} within {seconds} s. Reply with the type {request}_ok and in_reply_to."),
     "bad_setup_reply": N_("{node} replied to {request} with {reply}. The reply must have the type {request}_ok."),
     "bad_in_reply_to": N_("{node} sent a reply that answers no request: {reply}. Set in_reply_to to the request's msg_id, "

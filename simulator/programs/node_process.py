@@ -1,9 +1,11 @@
 """One process of a node, with non-blocking pipes."""
 
 import errno
+import fcntl
 import os
 import signal
 import subprocess
+import termios
 from collections.abc import Iterator
 from contextlib import suppress
 from select import POLLIN, poll
@@ -85,6 +87,13 @@ class NodeProcess:
     def pause(self, paused: bool) -> None:
         """Stop or continue the process."""
         signal_group(self._process, signal.SIGSTOP if paused else signal.SIGCONT)
+
+    def has_unread_input(self) -> bool:
+        """Whether input is waiting in the pipe. False where the system does not report that to the writer."""
+        try:
+            return any(fcntl.ioctl(self.stdin, termios.FIONREAD, bytes(4)))
+        except OSError:
+            return False
 
     def diagnose(self) -> Problem | None:
         """Why replies are missing, if the cause is on standard output. Closes the input, so the process is of no further use."""

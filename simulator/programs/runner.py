@@ -132,13 +132,17 @@ def _inject(run: MaelstromRun, action: Action, applied: list[Action], observer: 
 
 
 def _diagnose(run: MaelstromRun, host: RealTimeHost) -> Problem | None:
-    """Look for unflushed output at the first node that left a request unanswered."""
-    problem = run.phases.problem
+    """Look for unread input or unflushed output at the first node that completed no operation and left a request unanswered."""
+    problem, history = run.phases.problem, run.phases.log.history
     if problem:
         node = problem.values.get("node") if problem.kind in EXPLAINED else None
     else:
-        node = next((record.node for record in run.phases.log.history if record.error == TIMEOUT), None)
-    return next((process.diagnose() for process in host.processes.values() if process.node == node), None)
+        working = {record.node for record in history if record.outcome == "ok"}
+        node = next((record.node for record in history if record.error == TIMEOUT and record.node not in working), None)
+    process = next((process for process in host.processes.values() if process.node == node), None)
+    if process and problem and problem.kind == "no_init_ok" and process.has_unread_input():
+        return problem._replace(kind="init_unread")
+    return process.diagnose() if process else None
 
 
 @contextmanager

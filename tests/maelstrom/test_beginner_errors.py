@@ -57,6 +57,12 @@ def test_missing_init_ok_is_explained(tmp_path, kind, handler):
     assert found["valid"] is False and [check["check"] for check in found["checks"]] == [kind]
 
 
+def test_slow_start_is_not_mistaken_for_unflushed_output(tmp_path):
+    setup = "import select; closed = select.poll(); closed.register(0, select.POLLHUP); closed.poll()"
+    (check,) = results(program(tmp_path, setup=setup), init_timeout_s=0.2)["checks"]
+    assert check["check"] == "init_unread" and "--init-timeout" in check["message"]
+
+
 def test_unmodified_program_in_a_deterministic_run(tmp_path):
     (check,) = results(program(tmp_path, "reply(); continue"), deterministic=True, init_timeout_s=0.5)["checks"]
     assert check["check"] == "no_done" and "adapter" in check["message"]
