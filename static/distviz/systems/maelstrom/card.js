@@ -9,6 +9,7 @@ import { plainText } from "./program_text.js";
 
 const ROLE_FIELDS = ["role", "state", "status"];
 const MAX_CHARACTERS = 100;
+const MIN_TABLE_PX = 64;
 const LOG_LINE = 15;
 
 /** Whether a node reports that it is the leader. */
@@ -89,16 +90,20 @@ function drawBody(context, area, isLarge, { node, lines = [], hint = [] }, theme
   const pitch = isLarge ? 19 : 14;
   const fields = node.state === "down" ? [] : Object.entries(node.fields).filter(([, value]) => value !== null);
   const room = Math.floor(area.height / pitch);
+  if (area.width < MIN_TABLE_PX) return void drawNarrowState(context, area, fields, room, theme);
   const shown = fields.slice(0, fields.length > room && room > 2 ? room - 1 : room);
   const size = isLarge ? 13 : 11;
-  context.font = `400 ${size}px ${theme.font}`;
-  const column = Math.min(area.width * 0.55, Math.max(0, ...shown.map(([name]) => textWidth(context, name))) + 9);
-  const write = (text, x, y, width, font, fillStyle) => Object.assign(context, { font, fillStyle }).fillText(fitText(context, text.slice(0, MAX_CHARACTERS), width), x, y);
+  const widest = (texts, weight) => {
+    context.font = `${weight} ${size}px ${theme.font}`;
+    return Math.max(0, ...texts.map((text) => textWidth(context, text.slice(0, MAX_CHARACTERS))));
+  };
+  const left = area.width - widest(shown.map(([, value]) => plainText(value)), 600) - 1;
+  const column = Math.min(widest(shown.map(([name]) => name), 400) + 9, Math.max(area.width * 0.5, left));
+  const write = (...text) => drawText(context, ...text);
   shown.forEach(([name, value], row) => {
     const y = area.y + (row + 0.5) * pitch;
-    const indent = area.width < 64 ? 0 : column;
-    if (indent) write(name, area.x, y, column - 4, `400 ${size}px ${theme.font}`, theme.ink3);
-    write(plainText(value), area.x + indent, y, area.width - indent, `600 ${size}px ${theme.font}`, theme.ink);
+    write(name, area.x, y, column - 4, `400 ${size}px ${theme.font}`, theme.ink3);
+    write(plainText(value), area.x + column, y, area.width - column, `600 ${size}px ${theme.font}`, theme.ink);
   });
   const notes = fields.length > shown.length ? [t("and {count} more", { count: fields.length - shown.length })] : !fields.length && isLarge ? hint : [];
   const noted = notes.slice(0, room - shown.length);
@@ -109,6 +114,18 @@ function drawBody(context, area, isLarge, { node, lines = [], hint = [] }, theme
   const top = used ? area.y + area.height - count * LOG_LINE : area.y;
   Object.assign(context, { fillStyle: theme.line }).fillRect(area.x, top - 2, area.width, 1);
   lines.slice(-count).forEach(({ text }, row) => write(text, area.x, top + (row + 0.5) * LOG_LINE, area.width, `400 11px ${theme.mono}`, theme.ink2));
+}
+
+/** Each value is below its name. A role needs no name. */
+function drawNarrowState(context, { x, y, width }, fields, room, theme) {
+  const rows = fields.flatMap(([name, value]) => [...(ROLE_FIELDS.includes(name) ? [] : [[name, false]]), [plainText(value), true]]).slice(0, room);
+  rows.slice(0, rows.findLastIndex(([, isValue]) => isValue) + 1).forEach(([text, isValue], row) => {
+    drawText(context, text, x, y + (row + 0.5) * 14, width, `${isValue ? 600 : 400} 11px ${theme.font}`, isValue ? theme.ink : theme.ink3);
+  });
+}
+
+function drawText(context, text, x, y, width, font, fillStyle) {
+  Object.assign(context, { font, fillStyle }).fillText(fitText(context, text.slice(0, MAX_CHARACTERS), width), x, y);
 }
 
 function drawSelection(context, { x, y, width, height }, radius, { selected, hovered }, theme) {
