@@ -43,6 +43,8 @@ def told_summary(summary: dict | None) -> dict | None:
         summary = {**summary, "warnings": warnings}
     if summary and "metrics" in summary:
         summary = {**summary, "metrics": [{**metric, "title": gettext(metric["title"])} for metric in summary["metrics"]]}
+    if summary and isinstance(output := summary.get("output"), dict) and output.keys() >= {"workload", "checks", "warnings"}:
+        summary = {**summary, "output": _with_translated_checks(output)}
     if not summary or "stability_template" not in summary:
         return summary
     sentences = {name: Phrase(summary[f"{name}_template"], **summary[f"{name}_values"]).say(gettext)
@@ -52,6 +54,12 @@ def told_summary(summary: dict | None) -> dict | None:
     if objective:
         sentences["objective"] = {**objective, "sentence": Phrase(objective["template"], **objective["values"]).say(gettext)}
     return _with_guess_note({**summary, **sentences}) if "guess_note" in summary else {**summary, **sentences}
+
+
+def _with_translated_checks(output: dict) -> dict:
+    """The results of a program's test, with translated titles, and with each sentence as `said`."""
+    checks = [{**check, "title": gettext(check["title"]), "said": told(check)} for check in output["checks"]]
+    return {**output, "checks": checks, "warnings": [{**warning, "said": told(warning)} for warning in output["warnings"]]}
 
 
 def _with_guess_note(summary: dict) -> dict:

@@ -2,7 +2,7 @@
 
 import { html } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
-import { say } from "../../inspector/values.js";
+import { checksOf } from "./phases.js";
 import { sentenceText } from "./program_text.js";
 import { showCounterexample } from "./status.js";
 
@@ -12,12 +12,10 @@ const AGAIN = "distviz maelstrom again --run run.json --bin PROGRAM";
 /** `brief`: leave out the sentences of checks that passed. */
 export function Checks({ desk, run, brief = false }) {
   const titles = { yes: t("Passed:"), no: t("Failed:"), unknown: t("Undecided:") };
-  const { output, breaches } = run.summary;
-  const firstFailure = output.checks.find(({ verdict }) => verdict === "no");
-  return html`<ul class="promises">${output.checks.map((check, index) => {
-    const breach = check === firstFailure && breaches.find(({ template }) => template === check.template);
+  return html`<ul class="promises">${checksOf(run).map((check, index) => {
+    const breach = check.verdict === "no" && run.summary.breaches.find(({ template }) => template === check.template);
     return html`<li key=${index} class=${`promise ${STATES[check.verdict]}`}><span class="promise-sign" aria-hidden="true"></span>
-      <div><p><b>${titles[check.verdict]}</b> ${say(check.title)}</p>
+      <div><p><b>${titles[check.verdict]}</b> ${check.title}</p>
         ${(!brief || check.verdict !== "yes") && html`<p class="promise-how">${sentenceText(check)}</p>`}
         <p class="check-links">
           ${check.conflict?.length > 0 && html`<button type="button" class="link-button" onClick=${() => showCounterexample(desk, check)}>${t("Show the counterexample")}</button>`}

@@ -3,9 +3,8 @@
 import { html, useLayoutEffect } from "../../lib/html.js";
 import { t } from "../../lib/text.js";
 import { History as ActorHistory } from "../../history/history.js";
-import { say } from "../../inspector/values.js";
 import { stateOf } from "../../spacetime/state.js";
-import { decidingCheck } from "./phases.js";
+import { checksOf, decidingCheck } from "./phases.js";
 import { sentenceText } from "./program_text.js";
 import { requestedCheck } from "./status.js";
 
@@ -30,20 +29,20 @@ export function History({ desk }) {
 
 /** The summary has the checks. Only the dependency cycles of transactions need a request. */
 async function showChecks(desk, state, run) {
-  const verdicts = run.summary.output.checks.map((check) => ({ ...check, title: say(check.title), said: sentenceText(check) }));
-  state.judged.value = { run: run.id, answer: { verdicts, object: "test" } };
+  const verdicts = checksOf(run).map((check) => ({ ...check, said: sentenceText(check) }));
+  const answer = { verdicts, object: "test" };
+  state.judged.value = { run: run.id, answer };
   if (!run.config.workload.startsWith("txn-") || run.summary.output.valid !== "no" || !desk.feed.judges(run.id)) return;
   try {
-    const answer = await desk.feed.verdicts(run.id, {});
-    if (answer.isolation?.length && state.judged.peek().run === run.id) state.judged.value = { run: run.id, answer };
+    const { isolation } = await desk.feed.verdicts(run.id, {});
+    if (isolation?.length && state.judged.peek()?.run === run.id) state.judged.value = { run: run.id, answer: { ...answer, isolation } };
   } catch (error) {
     desk.toast(error.message, { bad: true });
   }
 }
 
 function mark(state, { model, title, conflict, smallest }) {
-  const values = { title: say(title) };
   state.marked.value = {
-    key: model, title: smallest ? t("{title}: minimal counterexample", values) : t("{title}: counterexample", values),
+    key: model, title: smallest ? t("{title}: minimal counterexample", { title }) : t("{title}: counterexample", { title }),
     places: new Map(conflict.toSorted((a, b) => a - b).map((id, place) => [id, String(place + 1)])) };
 }

@@ -46,7 +46,7 @@ function Overview({ desk, lane: { run }, frame }) {
   const { config } = run;
   const { totals, exact } = frame;
   const output = run.summary?.output;
-  return html`${output && html`<section><h3>${t("Verdict of the whole test: {verdict}", { verdict: verdictTitle(output.valid) })}</h3><${Checks} desk=${desk} run=${run} brief /></section>`}
+  return html`${output && html`<section><h3>${t("Verdict of the whole test: {verdict}", { verdict: verdictTitle(run) })}</h3><${Checks} desk=${desk} run=${run} brief /></section>`}
     <${Facts} caption=${t("Current counters")} rows=${[
       [t("operations in progress"), number(frame.in_progress)], [t("messages in flight"), about(number(frame.in_flight), exact)],
       [t("messages sent"), about(number(totals.sent), exact)], [t("lost in transit"), about(number(totals.lost + totals.cut + totals.down + totals.dropped), exact)],

@@ -34,7 +34,6 @@ export function adapt(kernel) {
     panels: { Trail: (props) => html`<${Trail} ...${props} note=${props.desk.lanes.value[0].run.config.deterministic ? t("virtual time") : t("real time")} />` },
     tabs: () => kernel.tabs().map((tab) => (tab.key === "history" ? { ...tab, View: History } : tab)),
     logKinds: () => kernel.logKinds().map((kind) => ({ ...kind, title: { note: t("Standard error"), change: t("Reported state") }[kind.key] ?? kind.title })),
-    anomalies: null,
     hands() {
       const usual = kernel.hands();
       return this.desk?.system.recorded ? { ...usual, hands: [usual.hands[0], recordedReason()], uncut: recordedReason() } : usual;
@@ -57,7 +56,7 @@ function prepare(data) {
   const messages = [];
   const system = {
     ...data.system, messages, recorded, experiments: !recorded && data.system.experiments, refuses: { ...data.system.refuses, ...Object.fromEntries(refused) },
-    adaptSegment: (segment) => adaptSegment(segment, messages, config),
+    adaptSegment: (segment) => adaptSegment(segment, messages, config, summary?.output?.checks),
     diagram: {
       notesAreLogs: true, arrange: arrangeLanes,
       hidden: summary?.output?.operations.count === 0 ? [] : [nodes.findIndex(({ id }) => id === SETUP_CLIENT)],

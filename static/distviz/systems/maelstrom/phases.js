@@ -27,14 +27,26 @@ export function phaseTitle(phase) {
   }[phase];
 }
 
-/** The name of a test's verdict, which is "yes", "no" or "unknown". */
-export function verdictTitle(valid) {
-  return { yes: t("Valid"), no: t("Invalid") }[valid] ?? t("No verdict");
+/** The checks of a finished run; [] before that. As in the terminal, a deterministic run that was not repeatable cannot pass. */
+export function checksOf({ summary }) {
+  const { checks = [], repeatable } = summary?.output ?? {};
+  const said = t("Two runs with the same seed gave different output. Take all timers and randomness from the adapter.");
+  return repeatable === false ? [...checks, { group: "repeatable", model: "repeatable", title: t("Repeatable"), verdict: "unknown", said }] : checks;
+}
+
+/** The verdict of a finished run: "yes", "no" or "unknown". */
+export function verdictOf(run) {
+  return decidingCheck(run)?.verdict ?? "yes";
+}
+
+/** The name of a finished run's verdict. */
+export function verdictTitle(run) {
+  return { yes: t("Valid"), no: t("Invalid") }[verdictOf(run)] ?? t("No verdict");
 }
 
 /** The check that decides the verdict of a finished run: the first that failed, else the first undecided one; undefined if all passed. */
-export function decidingCheck({ summary }) {
-  const checks = summary?.output?.checks ?? [];
+export function decidingCheck(run) {
+  const checks = checksOf(run);
   return checks.find(({ verdict }) => verdict === "no") ?? checks.find(({ verdict }) => verdict !== "yes");
 }
 

@@ -2,7 +2,6 @@
 
 import { number } from "../../lib/format.js";
 import { t, tn } from "../../lib/text.js";
-import { say } from "../../inspector/values.js";
 
 const LINE_LENGTH = 36;
 
@@ -28,9 +27,9 @@ export function plainText(value) {
   return typeof value === "string" ? value : jsonLine(value);
 }
 
-/** The text of a check, warning or violation. Its values may be sentences themselves, and `{count:,}` groups digits. */
-export function sentenceText({ template, values }) {
-  return say(template).replace(/\{(\w+)(:[^}]*)?\}/g, (placeholder, name, format) => {
+/** The text of a check, warning or violation: `said` if the server has translated it. A value may be a sentence itself. */
+export function sentenceText({ said, template, values }) {
+  return said ?? template.replace(/\{(\w+)(:[^}]*)?\}/g, (placeholder, name, format) => {
     if (!Object.hasOwn(values ?? {}, name)) return placeholder;
     const value = values[name];
     if (typeof value?.template === "string") return sentenceText(value);

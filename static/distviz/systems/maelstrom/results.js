@@ -3,11 +3,10 @@
 import { number, percent, span } from "../../lib/format.js";
 import { html } from "../../lib/html.js";
 import { t, tn } from "../../lib/text.js";
-import { say } from "../../inspector/values.js";
 import { Figure, time } from "../../results/figures.js";
 import { isGoing } from "../../stage/run_progress.js";
 import { Checks, Provenance } from "./checks.js";
-import { decidingCheck } from "./phases.js";
+import { decidingCheck, verdictOf } from "./phases.js";
 import { sentenceText } from "./program_text.js";
 import { stderrLines } from "./stderr.js";
 
@@ -23,7 +22,7 @@ export function Verdict({ lane, kernel }) {
   const node = check?.group === "protocol" && check.values.node;
   const stderr = node && (check.values.stderr || stderrLines(store, node, store.duration_ns, STDERR_LINES).map(({ text }) => text).join("\n"));
   return html`<section class="verdict" aria-label=${t("Verdict")}>
-    <p class=${`note ${{ yes: "success", no: "error" }[output.valid] ?? "warning"}`}>${verdictText(check, output.operations.count)}</p>
+    <p class=${`note ${{ yes: "success", no: "error" }[verdictOf(run)] ?? "warning"}`}>${verdictText(check, output.operations.count)}</p>
     <${Checks} desk=${kernel.desk} run=${run} />
     ${stderr && html`<div class="test-figures"><h2>${t("Last lines of {node} on standard error", { node })}</h2><pre class="program-text">${stderr}</pre></div>`}
     ${output.warnings.map((warning, index) => html`<p key=${index} class="note warning">${sentenceText(warning)}</p>`)}</section>`;
@@ -49,7 +48,7 @@ export function Outcome({ lane: { run } }) {
 
 function verdictText(check, count) {
   if (!check) return tn("Valid: every check passed on {count} operation.", "Valid: every check passed on {count} operations.", count, { count: number(count) });
-  const values = { title: say(check.title) };
+  const values = { title: check.title };
   return check.verdict === "no" ? t("Invalid: the check “{title}” failed.", values) : t("No verdict: the check “{title}” is undecided.", values);
 }
 

@@ -1,7 +1,7 @@
 // Adapts the segments of a test to the stage as they are decoded.
 
 import { CLIENT, homeOf } from "./cluster.js";
-import { sentenceText, setText } from "./program_text.js";
+import { jsonLine, sentenceText, setText } from "./program_text.js";
 
 /** The name of a message's only field, which holds its body. It is empty, so that tooltips show just the body. */
 export const BODY = "";
@@ -11,8 +11,9 @@ const SET_WORKLOADS = ["broadcast", "g-set"];
 const RANGES_IN_A_LINE = 8;
 
 /** Changes `segment` in place. A run numbers its message kinds as they appear, and has one for each combination of type and fields. They
- *  become one kind for each type, which is added to `kinds`, so the numbers hold for all runs on the stage. */
-export function adaptSegment(segment, kinds, { workload, nodes }) {
+ *  become one kind for each type, which is added to `kinds`, so the numbers hold for all runs on the stage.
+ *  `checks`: those of the summary, which have the translations of violations. */
+export function adaptSegment(segment, kinds, { workload, nodes }, checks = []) {
   const { tables, meta } = segment;
   const numbers = (meta.kinds ?? []).map(({ title }) => kindNumber(kinds, title));
   const { kind, src, dst } = tables.messages;
@@ -23,7 +24,7 @@ export function adaptSegment(segment, kinds, { workload, nodes }) {
     kind[row] = numbers[kind[row]];
     if (src[row] !== dst[row]) segment.pairs.add(Math.min(src[row], dst[row]) * PLACES + Math.max(src[row], dst[row]));
   }
-  tables.breaches = tables.breaches.map((row) => ({ ...row, template: "{text}", values: { text: sentenceText(row) } }));
+  tables.breaches = tables.breaches.map((row) => ({ ...row, template: "{text}", values: { text: sentenceText(translated(row, checks)) } }));
   for (const operation of tables.operations) {
     operation.server = nodes[homeOf({ id: operation.client, role: CLIENT }, nodes.length)];
     if (SET_WORKLOADS.includes(workload) && Array.isArray(operation.result)) operation.resultText = readText;
@@ -35,6 +36,10 @@ export function talkingPairs(store) {
   const keys = new Set();
   for (const { pairs } of store.segments()) for (const key of pairs) keys.add(key);
   return [...keys].sort((a, b) => a - b).map((key) => [Math.floor(key / PLACES), key % PLACES]);
+}
+
+function translated(row, checks) {
+  return checks.find(({ template, values }) => template === row.template && jsonLine(values) === jsonLine(row.values)) ?? row;
 }
 
 function kindNumber(kinds, title) {

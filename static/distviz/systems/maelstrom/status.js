@@ -1,14 +1,13 @@
 // The status line of a test: its phase, what the clients see, the active faults and the verdict.
 
-import { moment, number, span } from "../../lib/format.js";
+import { number, span } from "../../lib/format.js";
 import { signal } from "../../lib/html.js";
 import { DEGRADED, HEALTHY, VIOLATION, named } from "../../lib/status.js";
 import { t, tn } from "../../lib/text.js";
-import { say } from "../../inspector/values.js";
 import { clusterFrame } from "../../trace/cluster.js";
 import { illsOf } from "../../trace/usual.js";
 import { impairmentText, serverIds } from "./cluster.js";
-import { decidingCheck, phaseOf, phaseTitle, testTimes, verdictTitle } from "./phases.js";
+import { decidingCheck, phaseOf, phaseTitle, testTimes, verdictOf } from "./phases.js";
 import { sentenceText } from "./program_text.js";
 
 const WINDOW_NS = 1e9;
@@ -30,10 +29,9 @@ export function statusLine(lane, t_ns, { tab }) {
   const waiting = late.length > 0 && tn("{count} operation has been pending for {time}", "{count} operations have been pending for up to {time}",
     late.length, { count: number(late.length), time: span(t_ns - late[0].invoked_ns) });
   const clauses = [...faults.map(({ text }) => text), waiting, progressText(phase, store, frame)].filter(Boolean);
-  const valid = run.summary?.output?.valid;
   return {
     ...status(faults.length || waiting ? DEGRADED : HEALTHY, phaseTitle(phase), clauses.join(t("; "))),
-    more: valid ? t("Verdict at {time}: {verdict}.", { time: moment(endOf(store), store.duration_ns), verdict: verdictTitle(valid).toLowerCase() }) : "",
+    more: run.summary?.output ? outlook(run) : "",
     remedy: faults.find(({ remedy }) => remedy)?.remedy, next: run.can_act && phase === "load" ? undefined : evidence,
   };
 }
@@ -51,8 +49,8 @@ export function showCounterexample(desk, check) {
   desk.tab.value = "history";
 }
 
-function endOf(store) {
-  return Math.min(testTimes(store).end_ns, store.duration_ns);
+function outlook(run) {
+  return { yes: t("The test ends valid."), no: t("The test ends invalid.") }[verdictOf(run)] ?? t("The test ends with no verdict.");
 }
 
 function status(level, label, facts) {
@@ -63,7 +61,7 @@ function status(level, label, facts) {
 
 function verdictStatus(run) {
   const output = run.summary?.output;
-  if (!output) return { ...status(HEALTHY, phaseTitle("finished"), t("waiting for the results")), tone: "" };
+  if (!output) return { ...status(HEALTHY, phaseTitle("finished"), t("no verdict yet")), tone: "" };
   const check = decidingCheck(run);
   const count = output.operations.count;
   if (!check) {
@@ -73,7 +71,7 @@ function verdictStatus(run) {
   const facts = sentenceText(check).replace(/[.。]$/, "");
   if (check.verdict !== "no") return status(DEGRADED, t("Finished, no verdict"), facts);
   const failed = check.group === "protocol" ? status(VIOLATION, t("Finished, invalid"), facts)
-    : { ...status(VIOLATION, t("Finished, invalid"), t("the check “{title}” failed", { title: say(check.title) })), more: sentenceText(check) };
+    : { ...status(VIOLATION, t("Finished, invalid"), t("the check “{title}” failed", { title: check.title })), more: sentenceText(check) };
   return { ...failed, besides: status(HEALTHY, phaseTitle("finished"), "") };
 }
 
