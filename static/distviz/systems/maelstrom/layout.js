@@ -77,7 +77,8 @@ function frameCells(count, hub, area) {
   const height = Math.max(3, half - columns);
   const grid = rows(Array(height).fill(columns), area, MAX_CARD);
   // The last row has its clients below it, so the rows at the sides move up to keep the cards evenly apart.
-  const side = (row, column) => ({ ...grid[row * columns + column], y: grid[row * columns].y - (grid[0].strip * row) / (height - 1) });
+  const lift = Math.min(grid[0].strip / (height - 1), area.height / height - grid[0].height - 1);
+  const side = (row, column) => ({ ...grid[row * columns + column], y: grid[row * columns].y - lift * row });
   const range = (length) => [...Array(length).keys()];
   const cells = [
     ...range(columns - 1).map((column) => grid[column]), ...range(height - 1).map((row) => side(row, columns - 1)),
@@ -86,7 +87,7 @@ function frameCells(count, hub, area) {
   if (hub === undefined) return cells;
   const scale = Math.min(1.7, columns - 2, height - 2);
   const size = { width: scale * grid[0].width, height: scale * grid[0].height };
-  return cells.toSpliced(hub, 0, { ...grid[0], ...size, x: area.x + (area.width - size.width) / 2, y: area.y + (area.height - size.height - grid[0].strip) / 2 });
+  return cells.toSpliced(hub, 0, { ...grid[0], ...size, x: area.x + (area.width - size.width) / 2, y: area.y + (area.height - size.height - lift * (height - 1)) / 2 });
 }
 
 /** One row for each level, with parents above their children; null if the widest level does not fit. */

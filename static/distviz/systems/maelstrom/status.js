@@ -17,7 +17,7 @@ const TONES = { [HEALTHY]: "ok", [DEGRADED]: "unknown", [VIOLATION]: "failed" };
 export const requestedCheck = signal(null);
 
 /** See `standing` in stage/adapters.js. */
-export function statusLine(lane, t_ns, { tab }) {
+export function statusLine(lane, t_ns, { tab, system }) {
   const { run, store } = lane;
   const frame = clusterFrame(store, t_ns);
   if (!frame) return null;
@@ -32,7 +32,7 @@ export function statusLine(lane, t_ns, { tab }) {
   return {
     ...status(faults.length || waiting ? DEGRADED : HEALTHY, phaseTitle(phase), clauses.join(t("; "))),
     more: run.summary?.output ? outlook(run) : "",
-    remedy: faults.find(({ remedy }) => remedy)?.remedy, next: run.can_act && phase === "load" ? undefined : evidence,
+    remedy: faults.find(({ remedy }) => remedy)?.remedy, next: phase === "load" && run.can_act && !system.recorded ? undefined : evidence,
   };
 }
 
