@@ -18,6 +18,7 @@ const PAGES = {
   concept: async ({ system }) => (await import("./course/concept.js")).starter(await byKernel(system, STAGES)()),
   course: () => import("./course/overview.js"),
   course_list: () => import("./course/filter.js"),
+  exercise: () => import("./course/exercise.js"),
   experiment: () => import("./experiment/experiment.js"),
   experiment_new: () => import("./experiment/new_experiment.js"),
   home: () => import("./home/home.js"),

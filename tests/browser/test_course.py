@@ -79,7 +79,7 @@ def test_the_first_answer_is_kept_and_counts_as_progress(page):
     open_concept(page, f"/learn/{CONCEPT}/")
     expect(page.locator(".predict-result")).to_contain_text("Correct.")
     page.goto("/learn/")
-    expect(page.locator("[data-done]")).to_have_text(re.compile(r"^1 of \d+ concepts"))
+    expect(page.locator("[data-done]")).to_have_text(re.compile(r"^1 of \d+ questions"))
     page.once("dialog", lambda dialog: dialog.accept())
     page.get_by_role("button", name="Reset my progress").click()
     expect(page.locator("[data-done]")).to_have_text(re.compile(r"^0 of "))

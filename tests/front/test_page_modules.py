@@ -37,6 +37,7 @@ SHOWN = {
     "authoring/versions.js": (30, 130, {"authoring", "controls", "lib", "setup", "stage", "trace", "vendor"}),
     "challenge/assignment.js": (7, 20, {"challenge", "lib"}),
     "course/concept.js": (65, 270, {"course", "inspector", "lib", "marks", "results", "sharing", "stage", "trace", "vendor"}),
+    "course/exercise.js": (12, 30, {"course", "lib"}),
     "course/filter.js": (7, 15, {"course", "lib"}),
     "course/overview.js": (10, 25, {"course", "lib"}),
     "course/site_stage.js": (20, 85, {"course", "lib", "sharing", "trace", "vendor"}),

@@ -60,7 +60,7 @@ def tally(chapter: OutlineChapter, answers: Mapping[str, str], solved: Collectio
     """A learner's progress in a chapter."""
     answered = [concept for concept in chapter.concepts if concept in answers]
     right = sum(is_right(concept, answers[concept]) for concept in answered)
-    return Tally(len(chapter.concepts), len(answered), right, 1, int(chapter.challenge in solved))
+    return Tally(len(chapter.concepts), len(answered), right, int(chapter.challenge is not None), int(chapter.challenge in solved))
 
 
 def total(tallies: Iterable[Tally]) -> Tally:

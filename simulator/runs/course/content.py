@@ -9,12 +9,13 @@ from simulator.scenarios.concepts import concepts
 from simulator.scenarios.content import in_language, localized_lanes
 from simulator.scenarios.course import library
 from simulator.scenarios.course.document import Paper
+from simulator.scenarios.exercises.library import exercises
 from simulator.scenarios.library import builtin
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A chapter, scenario or challenge: its title, and a sentence or paragraph about it."""
+    """A chapter, exercise, scenario or challenge: its title, and a sentence or paragraph about it."""
 
     key: str
     title: str
@@ -51,6 +52,11 @@ def concept_keys() -> list[str]:
     return list(library.chapter_keys())
 
 
+def exercise_keys() -> list[str]:
+    """All exercises, in teaching order."""
+    return list(exercises())
+
+
 def scenario_keys() -> dict[str, list[str]]:
     """The keys of the built-in scenarios by system, in the order of the gallery."""
     found: dict[str, list[str]] = {}
@@ -65,6 +71,14 @@ def term(key: str) -> Term:
     own, other = in_language(concept.terms, _language()), in_language(concept.terms, "en" if _language().startswith("zh") else "zh-hans")
     return Term(key, own[0], other[0] if other[0] != own[0] else "", (*own[1:], *other[1:]), in_language(concept.definition, _language()),
                 library.chapter_keys()[key])
+
+
+def listed(key: str) -> Entry | Term:
+    """A concept or an exercise, as a chapter lists it."""
+    if key not in exercises():
+        return term(key)
+    found = exercises()[key].page
+    return Entry(key, in_language(found.title, _language()), in_language(found.task, _language()))
 
 
 def chapter(key: str) -> Entry:

@@ -10,6 +10,7 @@ from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.challenges.attempts import solved
 from simulator.runs.models import Answer, FinishedStory, Scenario
 from simulator.scenarios.course import library
+from simulator.scenarios.exercises.library import exercises
 
 LATEST_FIRST = ("-created", "-pk")
 """Rows in this order, put into a dictionary, leave the first answer to each question."""
@@ -31,16 +32,16 @@ def progress(who: Who) -> Progress:
 
 
 def is_right(concept: str, choice: str) -> bool:
-    """Whether `choice` is the answer on the concept's page."""
-    return library.page(concept).question.answer == choice
+    """Whether `choice` is the answer on the page of a concept or an exercise."""
+    return library.question(concept).answer == choice
 
 
 def record_answer(who: Who, concept: str, choice: str) -> str:
     """Store a choice unless `who` has answered this question before. Returns the choice that counts."""
     needs_create(who)
-    if concept not in library.chapter_keys():
+    if concept not in library.chapter_keys() and concept not in exercises():
         raise Mistake("concept", N_("concept must be the key of a concept page."))
-    if choice not in {offered.key for offered in library.page(concept).question.choices}:
+    if choice not in {offered.key for offered in library.question(concept).choices}:
         raise Mistake("choice", N_("choice must be the key of one of the question's choices."))
     given = mine(who, Answer.objects.filter(concept=concept)).order_by(*LATEST_FIRST)
     if not given.exists():

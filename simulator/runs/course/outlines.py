@@ -12,11 +12,11 @@ from simulator.scenarios.course import library
 
 @dataclass(frozen=True, slots=True)
 class OutlineChapter:
-    """A chapter, with the keys of its concepts in order and of its closing challenge."""
+    """A chapter, with the keys of its concepts in order and of its closing challenge. A chapter of exercises has no challenge."""
 
     key: str
     concepts: tuple[str, ...]
-    challenge: str
+    challenge: str | None
     assigned: bool = False
     due: date | None = None
 

@@ -42,7 +42,7 @@ def is_concept(tag: str) -> bool:
 
 def leading_to(challenge: str) -> list[str]:
     """The concepts whose pages lead to the challenge with this key: those of the course in teaching order, then the optional ones."""
-    order = [key for chapter in library.chapters().values() for key in chapter.concepts]
+    order = [key for chapter in library.chapters().values() if chapter.challenge for key in chapter.concepts]
     return [key for key in dict.fromkeys((*order, *library.chapter_keys())) if library.page(key).challenge == challenge]
 
 

@@ -69,9 +69,12 @@ class ConceptPage(Part):
 
 
 class Chapter(Part):
-    """A chapter. Concepts in its folder that it does not list are optional reading."""
+    """A chapter. Concepts in its folder that it does not list are optional reading.
+
+    A chapter without a challenge lists exercises (scenarios/exercises) in place of concepts.
+    """
 
     title: Lines
     goal: Sentences
     concepts: tuple[Key, ...] = Field(min_length=1)
-    challenge: Key
+    challenge: Key | None = None

@@ -5,7 +5,9 @@ from pathlib import Path
 
 from pydantic import TypeAdapter
 
-from simulator.scenarios.course.document import Chapter, ConceptPage
+from simulator.scenarios.course.document import Chapter, ConceptPage, Question
+from simulator.scenarios.exercises.document import BugQuestion
+from simulator.scenarios.exercises.library import exercises
 
 FOLDER = Path(__file__).parent / "builtin"
 
@@ -26,3 +28,8 @@ def chapter_keys() -> dict[str, str]:
 def page(concept: str) -> ConceptPage:
     """The page of a concept. Raises KeyError if there is none."""
     return ConceptPage.model_validate_json((FOLDER / chapter_keys()[concept] / f"{concept}.json").read_bytes())
+
+
+def question(key: str) -> Question | BugQuestion:
+    """The question of a concept or an exercise. Raises KeyError if there is none."""
+    return exercises()[key].page.question if key in exercises() else page(key).question

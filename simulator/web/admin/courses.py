@@ -67,7 +67,7 @@ class CourseForm(forms.ModelForm):
 
 def _concept_rows(chapter: str, selected: Sequence[str], builtin: Sequence[str]) -> list[dict[str, object]]:
     available = service.available_concepts(chapter)
-    return [{"key": key, "title": content.term(key).title, "selected": key in selected, "optional": key not in builtin}
+    return [{"key": key, "title": content.listed(key).title, "selected": key in selected, "optional": key not in builtin}
             for key in dict.fromkeys((*selected, *available)) if key in available]
 
 

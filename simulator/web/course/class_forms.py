@@ -31,7 +31,7 @@ class ClassForm(forms.Form):
 
     def rows(self) -> list[dict[str, object]]:
         """The chapters with their bound fields."""
-        return [{"title": content.chapter(chapter.key).title, "concepts": [content.term(key).title for key in chapter.concepts],
+        return [{"title": content.chapter(chapter.key).title, "concepts": [content.listed(key).title for key in chapter.concepts],
                  "assign": self[f"assign-{chapter.key}"], "due": self[f"due-{chapter.key}"]} for chapter in self.chapters]
 
     def assigned(self) -> dict[str, date | None]:

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import date
 
-from simulator.runs.course import content, live
+from simulator.runs.course import content, exercise_content, live
 from simulator.runs.course.content import Entry, Term
 from simulator.runs.course.service import Outline, OutlineChapter, is_past_due
 from simulator.web import shown
@@ -15,7 +15,7 @@ Context = dict[str, object]
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """A concept, scenario or challenge with its URL."""
+    """A concept, exercise, scenario or challenge with its URL."""
 
     to: Entry | Term
     url: str
@@ -28,7 +28,7 @@ class ChapterView:
     number: int
     about: Entry
     concepts: list[Link]
-    challenge: Link
+    challenge: Link | None
     assigned: bool
     due: date | None
     past_due: bool
@@ -59,11 +59,21 @@ def concept(key: str, outline: Outline, links: ServerLinks) -> Context:
     data = display.data(runs[0], runs) | {
         "concept": key, "question": page.question,
         "traces": [links.trace(key, lane, live.trace_name(run)) for lane, run in enumerate(runs)]}
-    return _common(outline, chapters, links) | _position(page.term, chapters) | {
+    return _common(outline, chapters, links) | _position(key, page.term.chapter, chapters) | {
         "page": page, "page_data": data, "full_stage_url": links.stage(key, page.scenario),
         "scenarios": [Link(entry, links.stage(key, entry.key)) for entry in page.scenarios],
         "challenge": Link(page.challenge, links.challenge(page.challenge.key)),
         "related": [Link(term, links.concept(term.key)) for term in page.related]}
+
+
+def exercise(key: str, outline: Outline, links: ServerLinks) -> Context:
+    """An exercise's page."""
+    page = exercise_content.page(key)
+    chapters = _chapters(outline, links)
+    return _common(outline, chapters, links) | _position(key, "", chapters) | {
+        "page": page, "page_data": {"concept": key, "answer": page.bug.answer},
+        "scenario": Link(page.scenario, links.stage(key, page.scenario.key)),
+        "related": [Link(term, links.concept(term.key)) for term in page.concepts]}
 
 
 def _common(outline: Outline, chapters: list[ChapterView], links: ServerLinks) -> Context:
@@ -76,20 +86,20 @@ def _chapters(outline: Outline, links: ServerLinks) -> list[ChapterView]:
 
 def _chapter(number: int, chapter: OutlineChapter, links: ServerLinks) -> ChapterView:
     concepts = [_concept(key, links) for key in chapter.concepts]
-    challenge = Link(content.challenge(chapter.challenge), links.challenge(chapter.challenge))
+    challenge = Link(content.challenge(chapter.challenge), links.challenge(chapter.challenge)) if chapter.challenge else None
     return ChapterView(number, content.chapter(chapter.key), concepts, challenge, chapter.assigned, chapter.due, is_past_due(chapter))
 
 
 def _concept(key: str, links: ServerLinks) -> Link:
-    return Link(content.term(key), links.concept(key))
+    return Link(content.listed(key), links.concept(key))
 
 
-def _position(term: Term, chapters: list[ChapterView]) -> Context:
-    """The concept's chapter and its neighbours in the course. A concept that is optional reading has no `place`."""
+def _position(key: str, home: str, chapters: list[ChapterView]) -> Context:
+    """A page's chapter and its neighbours in the course. Optional reading has no `place`, and belongs to the chapter `home`."""
     path = [(chapter, link) for chapter in chapters for link in chapter.concepts]
-    at = next((index for index, (_chapter, link) in enumerate(path) if link.to.key == term.key), None)
+    at = next((index for index, (_chapter, link) in enumerate(path) if link.to.key == key), None)
     if at is None:
-        return {"chapter": next((chapter for chapter in chapters if chapter.about.key == term.chapter), None)}
+        return {"here": key, "chapter": next((chapter for chapter in chapters if chapter.about.key == home), None)}
     chapter, link = path[at]
-    return {"chapter": chapter, "place": chapter.concepts.index(link) + 1, "ends_chapter": link is chapter.concepts[-1],
+    return {"here": key, "chapter": chapter, "place": chapter.concepts.index(link) + 1, "ends_chapter": link is chapter.concepts[-1],
             "previous": path[at - 1][1] if at else None, "following": path[at + 1][1] if at + 1 < len(path) else None}

@@ -18,7 +18,7 @@ class ServerLinks:
         return reverse("learn-glossary")
 
     def concept(self, key: str) -> str:
-        """A concept's page."""
+        """The page of a concept or an exercise."""
         return reverse("learn-concept", args=[key])
 
     def stage(self, concept: str, _scenario: str) -> str:
@@ -53,7 +53,7 @@ class SiteLinks(ServerLinks):
         return "glossary.html"
 
     def concept(self, key: str) -> str:
-        """A concept's page."""
+        """The page of a concept or an exercise."""
         return f"concept-{key}.html"
 
     def stage(self, _concept: str, scenario: str) -> str:

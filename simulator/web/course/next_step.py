@@ -58,7 +58,7 @@ def _same_system(scenario: Scenario) -> list[str]:
 
 def _link(step: Step) -> dict[str, str]:
     if step.kind == "concept":
-        return {"title": content.term(step.key).title, "url": reverse("learn-concept", args=[step.key])}
+        return {"title": content.listed(step.key).title, "url": reverse("learn-concept", args=[step.key])}
     if step.kind == "challenge":
         return {"title": content.challenge(step.key).title, "url": reverse("challenge", args=[step.key])}
     return {"title": _scenario_title(step.key), "url": reverse("scenario", args=[step.key]) + _query(step.concept)}

@@ -1,4 +1,4 @@
-"""The course's pages: the overview, the glossary and a page for each concept."""
+"""The course's pages: the overview, the glossary and a page for each concept and exercise."""
 
 from urllib.parse import urlencode
 
@@ -39,8 +39,10 @@ def glossary(request: HttpRequest) -> HttpResponse:
 
 @page("GET")
 def concept(request: HttpRequest, key: str) -> HttpResponse:
-    """A concept's page."""
+    """The page of a concept or an exercise."""
     who = remembered(request)
+    if key in content.exercise_keys():
+        return _rendered(request, who, "course/exercise.html", contexts.exercise(key, course.outline(who), LINKS))
     return _rendered(request, who, "course/concept.html", contexts.concept(_known(key), course.outline(who), LINKS))
 
 
@@ -59,15 +61,18 @@ def trace(request: HttpRequest, key: str, lane: int) -> HttpResponse:
 @page("POST")
 def start(request: HttpRequest, key: str) -> HttpResponse:
     """Open the posted `scenario` of the page. Without one, open the live picture's run at the time of its question."""
-    who, found = remembered(request), content.page(_known(key))
+    who, found = remembered(request), None if key in content.exercise_keys() else content.page(_known(key))
     if not who.may_create:
         return redirect(f"{reverse('login')}?{urlencode({'next': LINKS.concept(key)})}")
     chosen = request.POST.get("scenario", "")
-    if chosen and not opens(key, chosen):
-        raise Http404
-    row = lookup.scenario(chosen or found.scenario, who)
-    query = urlencode({"concept": key} | ({} if chosen else {"t": f"{int(str(found.question['pause_ns'])) / 1e9:.6f}"}))
-    lanes = [] if chosen else content.question_lanes(key)
+    if chosen or found is None:
+        if not opens(key, chosen):
+            raise Http404
+        row = lookup.scenario(chosen, who)
+        return redirect(f"{reverse('run', args=[service.create_run(row.document, who, scenario=row).pk])}?{urlencode({'concept': key})}")
+    row = lookup.scenario(found.scenario, who)
+    query = urlencode({"concept": key, "t": f"{int(str(found.question['pause_ns'])) / 1e9:.6f}"})
+    lanes = content.question_lanes(key)
     if len(lanes) > 1:
         return redirect(f"{reverse('compare', args=[service.create_comparison(row.document, lanes, who, row).pk])}?{query}")
     document = live.question_runs(key, shown.language())[0].document if lanes else row.document

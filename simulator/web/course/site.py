@@ -77,6 +77,7 @@ class Site:
         with override_settings(STORAGES=settings.STORAGES | PLAIN_NAMES):
             for _language in _languages():
                 self._write_fixed_pages()
+                self._write_exercises()
             work = [*((self._write_concept, key) for key in concepts), *((self._write_scenario, key) for key in scenarios)]
             for done, (write, key) in enumerate(work, 1):
                 write(key)
@@ -105,6 +106,10 @@ class Site:
         self._write_page("scenarios.html", "site_scenarios", "scenarios", site_stage.scenario_list(LINKS))
         self._write_page("server.html", "site_server", "server", {"server": self.server, "source": self.source})
         self._write(f"{translation.get_language()}/texts.js", JavaScriptCatalog(packages=["simulator.web"]).get(None).content)
+
+    def _write_exercises(self) -> None:
+        for key in content.exercise_keys():
+            self._write_page(LINKS.concept(key), "exercise", "learn", contexts.exercise(key, builtin_outline(), LINKS))
 
     def _write_concept(self, key: str) -> None:
         for run in live.question_runs(key, "en"):

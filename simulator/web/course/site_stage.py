@@ -25,7 +25,7 @@ def stage(key: str, recorded: Recorded, trace_url: str, links: SiteLinks) -> Con
     `offers` has what next_step.py adds on a server, for each concept page that can lead here, and under "" for none.
     """
     run = recorded.run
-    concepts = ["", *(concept for concept in content.concept_keys() if opens(concept, key))]
+    concepts = ["", *(concept for concept in (*content.concept_keys(), *content.exercise_keys()) if opens(concept, key))]
     return {"title": display.title_of(run), "page_data": display.data(run, [run]) | {
         "trace": trace_url, "original": "server.html", "serverless": True, "story_of": key,
         "explanations": {why["event"]: service.in_words(why) for why in recorded.explanations},
@@ -41,7 +41,7 @@ def _offer(scenario: str, system: str, concept: str, links: SiteLinks) -> Contex
 
 def _link(step: Step, links: SiteLinks) -> dict[str, str]:
     if step.kind == "concept":
-        return {"title": content.term(step.key).title, "url": links.concept(step.key)}
+        return {"title": content.listed(step.key).title, "url": links.concept(step.key)}
     if step.kind == "challenge":
         return {"title": content.challenge(step.key).title, "url": links.challenge(step.key)}
     query = f"?concept={step.concept}" if step.concept else ""

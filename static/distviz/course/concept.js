@@ -10,9 +10,8 @@ import { startLoop } from "../stage/animation_loop.js";
 import { onlooker } from "../stage/branching.js";
 import { Desk } from "../stage/stage_state.js";
 import { LivePicture } from "./live_picture.js";
-import { markProgress, refreshOnReturn } from "./marks.js";
+import { showCurrentChapter, trackProgress } from "./marks.js";
 import { Prediction } from "./prediction.js";
-import { openProgress, recordAnswer } from "./progress.js";
 import { Question } from "./question.js";
 import { fetchTrace } from "./trace_file.js";
 
@@ -30,7 +29,7 @@ function start(root, data, kernel) {
   desk.inspecting = signal(false);
   const prediction = new Prediction(desk, data.question);
   effect(() => root.classList.toggle("revealed", prediction.revealed.value));
-  const record = trackProgress(data, prediction);
+  const record = trackProgress(data, (choice) => prediction.restore(choice));
   const pictures = [];
   const load = () => loadTraces(prediction, data, pictures);
   const place = root.querySelector("[data-live]");
@@ -38,26 +37,6 @@ function start(root, data, kernel) {
   render(html`<${LivePicture} prediction=${prediction} acting=${onlooker(desk)} pictures=${pictures} load=${load} />`, place);
   render(html`<${Question} prediction=${prediction} record=${record} />`, root.querySelector("[data-question]"));
   load();
-}
-
-/** Shows the learner's progress. Returns the function that stores their first answer and resolves to whether it could. */
-function trackProgress(data, prediction) {
-  let progress;
-  const show = (latest) => {
-    progress = latest;
-    markProgress(progress);
-    prediction.restore(progress.answers[data.concept]);
-  };
-  show(openProgress(data.progress));
-  refreshOnReturn(show);
-  let first;
-  return async (choice) => {
-    first ??= choice;
-    if (!(await recordAnswer(data.concept, first))) return false;
-    progress.answers[data.concept] ??= first;
-    markProgress(progress);
-    return true;
-  };
 }
 
 async function loadTraces(prediction, data, pictures) {
@@ -74,11 +53,4 @@ async function loadTraces(prediction, data, pictures) {
   }
   startLoop(desk, pictures, desk.feed);
   prediction.begin();
-}
-
-/** Scrolls the sidebar, but not the page. */
-function showCurrentChapter() {
-  const contents = document.getElementById("contents");
-  const chapter = contents.querySelector(".current");
-  if (chapter) contents.scrollTop = chapter.offsetTop + chapter.offsetHeight / 2 - contents.clientHeight / 2;
 }

@@ -1,7 +1,7 @@
 // Marks what a learner has done on the course's pages, which the server renders without progress.
 
 import { t } from "../lib/text.js";
-import { loadProgress } from "./progress.js";
+import { loadProgress, openProgress, recordAnswer } from "./progress.js";
 
 /** `progress`: see progress.js. */
 export function markProgress({ answers, scenarios, challenges }) {
@@ -11,7 +11,7 @@ export function markProgress({ answers, scenarios, challenges }) {
   for (const chapter of all("[data-chapter]")) markChapter(chapter);
   const done = all(".chapter-steps [data-concept].done").length;
   for (const total of all("[data-total]")) {
-    total.querySelector("[data-done]").textContent = t("{done} of {total} concepts", { done, total: total.dataset.total });
+    total.querySelector("[data-done]").textContent = t("{done} of {total} questions", { done, total: total.dataset.total });
     total.querySelector("progress").value = done;
   }
   for (const counter of all("[data-scenarios-done]")) {
@@ -26,6 +26,36 @@ export function refreshOnReturn(show) {
   const refresh = () => loadProgress().then((progress) => progress && show(progress));
   addEventListener("pageshow", ({ persisted }) => persisted && refresh());
   if (performance.getEntriesByType("navigation")[0]?.type === "back_forward") refresh();
+}
+
+/**
+ * Shows the learner's progress on a page with a question, and passes their earlier answer, if any, to `restore`.
+ * Returns the function that stores their first answer and resolves to whether it could.
+ */
+export function trackProgress(data, restore) {
+  let progress;
+  const show = (latest) => {
+    progress = latest;
+    markProgress(progress);
+    restore(progress.answers[data.concept]);
+  };
+  show(openProgress(data.progress));
+  refreshOnReturn(show);
+  let first;
+  return async (choice) => {
+    first ??= choice;
+    if (!(await recordAnswer(data.concept, first))) return false;
+    progress.answers[data.concept] ??= first;
+    markProgress(progress);
+    return true;
+  };
+}
+
+/** Scrolls the sidebar, but not the page. */
+export function showCurrentChapter() {
+  const contents = document.getElementById("contents");
+  const chapter = contents.querySelector(".current");
+  if (chapter) contents.scrollTop = chapter.offsetTop + chapter.offsetHeight / 2 - contents.clientHeight / 2;
 }
 
 function markChapter(chapter) {

@@ -29,7 +29,7 @@ function show(root, progress) {
   const next = NEXT.map((selector) => root.querySelector(selector)).find(Boolean);
   const button = root.querySelector("[data-continue]");
   button.href = next?.href ?? root.querySelector(".course-project a").href;
-  if (!next) button.textContent = t("Build your own");
+  if (!next) button.textContent = t("Draw your system");
   else if (next.dataset.challenge) button.textContent = next.firstChild.textContent;
   else if (begun) button.textContent = t("Continue: {title}", { title: next.firstChild.textContent });
 }
