@@ -10,6 +10,7 @@ from simulator.scenarios.content import Lines
 from simulator.scenarios.course import library
 from simulator.scenarios.course.document import Question
 from simulator.scenarios.document import with_config
+from simulator.scenarios.exercises.library import exercises
 from simulator.scenarios.library import builtin
 
 pytestmark = pytest.mark.proof
@@ -21,13 +22,15 @@ def pages():
 
 def test_every_concept_has_exactly_one_page():
     assert sorted(path.stem for path in library.FOLDER.glob("*/*.json")) == sorted(concepts()) == sorted(pages())
-    assert "glossary" not in concepts(), "its URL is taken"
+    assert {"glossary", *exercises()}.isdisjoint(concepts()), "their URLs are taken"
 
 
 def test_every_chapter_teaches_its_own_concepts_and_ends_in_its_own_challenge():
-    for key, chapter in library.chapters().items():
+    *taught, last = library.chapters().items()
+    assert (last[0], last[1].concepts, last[1].challenge) == ("build-your-own", tuple(exercises()), None)
+    for key, chapter in taught:
         assert {library.chapter_keys()[concept] for concept in chapter.concepts} == {key}
-    closing = [chapter.challenge for chapter in library.chapters().values()]
+    closing = [chapter.challenge for _key, chapter in taught]
     assert len(set(closing)) == len(closing)
     assert set(closing) <= set(challenges())
 

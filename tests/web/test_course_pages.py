@@ -52,7 +52,7 @@ def test_next_links_lead_through_the_whole_course_in_order(client):
 
 
 def test_the_last_concept_of_a_chapter_leads_to_its_challenge(client):
-    for chapter in library.chapters().values():
+    for chapter in (chapter for chapter in library.chapters().values() if chapter.challenge):
         turn = client.get(f"/learn/{chapter.concepts[-1]}/").content.decode().partition('class="concept-turn"')[2].partition("</nav>")[0]
         assert f'href="/challenges/{chapter.challenge}/"' in turn
 

@@ -32,10 +32,10 @@ def test_every_link_is_relative_and_leads_to_a_file_of_the_full_export(tmp_path)
     export(tmp_path)
     left_out = {*(f"concept-{key}.html" for key in content.concept_keys()), *(f"scenario-{key}.html" for key in builtin())}
     pages = list(tmp_path.rglob("*.html"))
-    assert len(pages) == 1 + 2 * 6
+    assert len(pages) == 1 + 2 * (6 + len(content.exercise_keys()))
     for page in pages:
         text = page.read_text(encoding="utf-8")
-        assert "<form" not in text, page
+        assert "<form" not in text.replace("<form data-question>", ""), page
         links = re.findall(r'(?:href|src)="([^"#]+)"|"(\.\./[^"]+)"', text)
         for address in (urlsplit(unescape(attribute or in_data)) for attribute, in_data in links):
             if not address.scheme:

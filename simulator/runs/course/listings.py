@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from difflib import unified_diff
 from itertools import islice
 
-_KEYWORDS = ("and|as|async|await|break|class|const|continue|def|elif|else|except|fn|for|from|func|if|import|in|lambda|let|mod|mut|new|not|"
+_KEYWORDS = ("and|as|async|await|break|class|const|continue|def|elif|else|except|fn|for|from|func|if|import|in|lambda|let|mod|mut|not|"
              "or|package|raise|return|struct|try|use|var|while")
 
 

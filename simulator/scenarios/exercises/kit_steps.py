@@ -1,4 +1,7 @@
-"""The exercises of the starter kit: for each, a workload, a solution in `kit/python/`, and a planted bug as one replacement in it."""
+"""The exercises of the starter kit: for each, a workload, a solution in `kit/python/`, and a planted bug as one replacement in it.
+
+Their targets and texts are in `pages/`.
+"""
 
 from dataclasses import dataclass
 
@@ -12,7 +15,6 @@ class Step:
     flags: str
     old: str
     new: str
-    explanation: str
     source: str = ""
     """The solution's path in `kit/python/`, if it is not `solutions/<name>.py`."""
 
@@ -35,51 +37,35 @@ replies: dict[object, dict[str, object]] = {}
 def echo(request: Message) -> None:
     """Reply with the same payload. A duplicate of a request gets the first reply again."""
     node.reply(request, replies.setdefault(request.body.msg_id, {"echo": request.body.echo}))
-''',
-         explanation="A msg_id is unique only for its sender. The reply cache ignores the sender, so one client gets another's reply."),
+'''),
     Step("unique_ids", "unique-ids", "--node-count 12 --rate 100 --time-limit 3 --availability total --nemesis partition",
-         old="{node.id}-{number}", new="{node.id}{number}",
-         explanation="Without a separator, the 11th ID of n1 and the first of n11 are both n111. It takes more than ten nodes to show."),
+         old="{node.id}-{number}", new="{node.id}{number}"),
     Step("broadcast", "broadcast", "--node-count 5 --rate 10 --time-limit 20 --nemesis partition --nemesis-interval 4",
-         source="broadcast.py", old="while True:", new="while timeout_ms < MAX_TIMEOUT_MS:",
-         explanation="The retries end when the backoff reaches its cap. A partition that outlasts the last attempt loses the message."),
+         source="broadcast.py", old="while True:", new="while timeout_ms < MAX_TIMEOUT_MS:"),
     Step("broadcast_batched", "broadcast", "--node-count 5 --rate 20 --time-limit 20 --nemesis partition --nemesis-interval 4",
-         old="next_batch(neighbour).extend(batch)", new="next_batch(neighbour)[:] = batch",
-         explanation="A batch that timed out replaces the open batch instead of joining it, so the messages collected there are lost."),
+         old="next_batch(neighbour).extend(batch)", new="next_batch(neighbour)[:] = batch"),
     Step("g_set", "g-set", "--node-count 3 --rate 30 --time-limit 15 --nemesis partition --nemesis-interval 4",
-         old='"elements": sorted(elements)}', new='"elements": sorted(elements)[-32:]}',
-         explanation="Gossip carries only the 32 newest elements. An element that drops out of that window during a partition "
-                     "never reaches the other side."),
+         old='"elements": sorted(elements)}', new='"elements": sorted(elements)[-32:]}'),
     Step("g_counter", "g-counter", "--node-count 5 --rate 50 --time-limit 3",
          old='''    # seq-kv may serve any state since this node's last operation. Writing a new value moves it to the newest state.
     await node.rpc(STORE, {"type": "write", "key": f"barrier-{node.id}", "value": node.random.getrandbits(48)})
-''', new="",
-         explanation="Sequential consistency does not bound staleness. Unless a node writes first, seq-kv may serve it an old value, "
-                     "however long ago the last addition was."),
+''', new=""),
     Step("pn_counter", "pn-counter", "--node-count 3 --rate 20 --time-limit 5 --latency 100",
-         old="= max(totals[sign][name], total)", new="= total",
-         explanation="The merge overwrites instead of taking the maximum, so a stale total from a peer undoes recent additions."),
+         old="= max(totals[sign][name], total)", new="= total"),
     Step("lin_kv", "lin-kv", "--node-count 3 --rate 30 --time-limit 30 --nemesis partition --nemesis-interval 3",
          old='''        if self.role == "leader":
             self.waiting[''',
          new='''        if self.role == "leader" and command["type"] == "read":
             node.reply(request, self.execute(command))
         elif self.role == "leader":
-            self.waiting[''',
-         explanation="The leader serves reads from its own state without a quorum. In a minority it does not know that it has been "
-                     "deposed, and returns stale values."),
+            self.waiting['''),
     Step("kafka", "kafka", "--node-count 2 --concurrency 2n --rate 100 --time-limit 3 --latency 5 --latency-dist exponential --key-count 1",
          old="    log = await update(key, EMPTY_LOG, lambda old: [*old, request.body.msg])\n",
-         new="    await update(key, EMPTY_LOG, lambda old: [*old, request.body.msg])\n    log = await load(key, EMPTY_LOG)\n",
-         explanation="The offset comes from a second read. If another append lands in between, two messages get the same offset."),
+         new="    await update(key, EMPTY_LOG, lambda old: [*old, request.body.msg])\n    log = await load(key, EMPTY_LOG)\n"),
     Step("txn_list_append", "txn-list-append", "--node-count 2 --concurrency 2n --rate 50 --time-limit 2",
-         old="if await commit(root, written):", new="if not written or await commit(root, written):",
-         explanation="A read-only transaction skips the commit, which is what validates the cached root. It reads a consistent but "
-                     "stale snapshot: serializable, but not strictly serializable."),
+         old="if await commit(root, written):", new="if not written or await commit(root, written):"),
     Step("txn_rw_register", "txn-rw-register",
          "--node-count 2 --concurrency 2n --rate 50 --time-limit 4 --consistency-models read-committed --availability total "
          "--nemesis partition --nemesis-interval 2",
-         old="if timestamp >= timestamps", new="if timestamp > timestamps",
-         explanation="A transaction's writes share one timestamp, so of two writes to a key the first wins. Other transactions read "
-                     "that intermediate value (G1b)."),
+         old="if timestamp >= timestamps", new="if timestamp > timestamps"),
 )

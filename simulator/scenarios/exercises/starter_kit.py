@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from simulator.scenarios.exercises.kit_steps import STEPS, Step
+from simulator.scenarios.exercises.library import exercises
 
 KIT = Path(__file__).parent / "kit"
 LANGUAGES = ("python", "javascript", "go", "rust")
@@ -48,7 +49,8 @@ def kit_files(language: str) -> dict[str, str]:
             files[f"bugs/{step.name}.py"] = _planted(step, solution)
         # Python looks for imports in the script's own folder.
         files |= {f"{folder}/{_PYTHON_ADAPTER}": files[_PYTHON_ADAPTER] for folder in ("solutions", "bugs")}
-        files["solutions/README.md"] = "# The planted bugs\n" + "".join(f"\n## {step.name}\n\n{step.explanation}\n" for step in STEPS)
+        files["solutions/README.md"] = "# The planted bugs\n" + "".join(
+            f"\n## {exercise.step.name}\n\n{exercise.page.question.explanation.en}\n" for exercise in exercises().values())
     return files | {"README.md": _readme(language)}
 
 
@@ -67,8 +69,7 @@ def _readme(language: str) -> str:
     if language == "python":
         text += ("\n## Find the bug\n\nEach node in `bugs/` has one planted bug, which its command below exposes. Add `--open` to see "
                  "the run.\n`solutions/` has the correct nodes, and its README explains the bugs.\n\n")
-        text += _shell([f"distviz maelstrom test -w {step.workload} --bin bugs/{step.name}.py {step.flags} --deterministic --test-count 3"
-                        for step in STEPS])
+        text += _shell([exercise.bug_command() for exercise in exercises().values()])
     return text
 
 
