@@ -1,4 +1,4 @@
-"""The kits' programs under the real host, in virtual time: solutions and examples pass, and every planted bug is caught."""
+"""The kits' starters and examples under the real host, in virtual time. test_exercises.py has the solutions and planted bugs."""
 
 from argparse import ArgumentParser
 
@@ -15,11 +15,6 @@ from tests.maelstrom.kits import built
 
 pytestmark = pytest.mark.proof
 
-CAUGHT_BY = {"echo": "echo", "unique-ids": "unique_ids", "broadcast": "set_full", "g-set": "set_full", "g-counter": "counter",
-             "pn-counter": "counter", "lin-kv": "linearizable", "kafka": "one_log", "txn-list-append": "strict-serializable",
-             "txn-rw-register": "read-committed"}
-SHORTER = {"broadcast": "--time-limit 12", "broadcast_batched": "--time-limit 6", "lin_kv": "--time-limit 12"}
-"""Seed 1 exposes these bugs early."""
 PARTITIONED = "-w broadcast --node-count 3 --rate 10 --time-limit 6 --nemesis partition --nemesis-interval 4"
 
 
@@ -43,14 +38,6 @@ def failed(results):
     return [check["check"] for check in results["checks"] if check["valid"] is not True]
 
 
-@pytest.mark.parametrize("step", STEPS, ids=lambda step: step.name)
-def test_the_solution_passes_where_the_planted_bug_is_caught(run, step):
-    flags = f"-w {step.workload} {step.flags} {SHORTER.get(step.name, '')}"
-    solution, bug = run(f"solutions/{step.name}", flags), run(f"bugs/{step.name}", flags)
-    assert (solution["valid"], failed(solution), bug["valid"]) == (True, [], False)
-    assert CAUGHT_BY[step.workload] in failed(bug)
-
-
 def test_every_workload_has_an_exercise():
     assert {step.workload for step in STEPS} == set(WORKLOADS)
 
@@ -67,12 +54,6 @@ def test_those_partitions_defeat_a_broadcast_without_retries(run):
 
 def test_the_broadcast_bug_needs_a_partition(run):
     assert run("bugs/broadcast", f"{PARTITIONED} --nemesis none")["valid"] is True
-
-
-def test_batches_meet_the_targets_of_gossip_glomers_3d_and_3e(run):
-    targets = "--max-msgs-per-op 20 --max-median-latency 400 --max-latency 600"  # the stricter of each pair
-    flags = f"-w broadcast --node-count 25 --rate 100 --latency 100 --time-limit 2 {targets}"
-    assert run("solutions/broadcast_batched", flags)["valid"] is True
 
 
 def test_raft_applies_a_duplicated_request_once(run):

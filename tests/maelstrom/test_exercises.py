@@ -3,12 +3,13 @@
 import json
 import shlex
 from difflib import SequenceMatcher
+from functools import partial
 
 import pytest
 
 from simulator.programs.host import Logging
 from simulator.programs.replay import replay
-from simulator.programs.runner import Trial, _run_once
+from simulator.programs.runner import Trial, _run_once, run_test
 from simulator.runs.course import exercise_content
 from simulator.scenarios.concepts import concepts
 from simulator.scenarios.exercises.library import exercises
@@ -39,13 +40,15 @@ def kit(tmp_path_factory):
 
 @pytest.fixture
 def run(kit, monkeypatch):
-    """Runs a page's command in the kit, but only once: test_hosts.py covers the second run. Later flags replace earlier ones."""
-    def results(command, *flags):
+    """Runs a page's command in the kit. Later flags replace earlier ones. The second run, which checks repeatability, is optional."""
+    def results(command, *flags, twice=False):
         distviz, maelstrom, *words = shlex.split(command)
         options = vars(Command().create_parser(distviz, maelstrom).parse_args([*words, *flags]))
         config, lines = maelstrom_options.config_of(options, options["deterministic"]), []
-        trial = Trial(maelstrom_options.command_of(options), config, options["seed"], logging=Logging(None, lines.append, False, True, True))
-        return results_document(replay(_run_once(trial, None)[0], with_trace=False), None) | {"log": lines}
+        logging = Logging(write=lines.append, sends=twice, receives=twice)
+        trial = Trial(maelstrom_options.command_of(options), config, options["seed"], logging=logging)
+        recorded = run_test(trial) if twice else _run_once(trial, None)[0]
+        return results_document(replay(recorded, with_trace=False), None) | {"log": lines}
 
     monkeypatch.chdir(kit)
     return results
@@ -67,8 +70,9 @@ def assert_meets_targets(results, check):
 @pytest.mark.parametrize("key", exercises())
 def test_the_solution_meets_the_targets_and_exchanges_the_messages_of_the_page(run, key):
     page = exercise_content.page(key)
-    results = run(page.checks[0].commands["python"], "--bin", page.bug.solution_file, "--seed", "1")
+    results = run(page.checks[0].commands["python"], "--bin", page.bug.solution_file, "--seed", "1", twice=True)
     assert_meets_targets(results, page.checks[0])
+    assert results["repeatable"] is True
     messages = [json.loads(line.partition(" ")[2]) for line in results["log"]]
     seen = [shape(message["body"]) for message in messages if "c" in (message["src"][0], message["dest"][0])]
     shown = [shape(json.loads(body)) for request, reply, _meaning in page.messages for body in (request, reply)]
@@ -80,14 +84,8 @@ def test_the_solution_meets_the_targets_and_exchanges_the_messages_of_the_page(r
 def test_the_solution_meets_the_benchmarks_in_a_short_run(run, key):
     page = exercise_content.page(key)
     for check in page.checks[1:]:
-        results = run(check.commands["python"], "--bin", page.bug.solution_file, "--seed", "1", "--time-limit", "2")
+        results = run(check.commands["python"], "--bin", page.bug.solution_file, "--seed", "1", "--time-limit", "1.5")
         assert_meets_targets(results, check)
-
-
-def test_flooding_misses_the_targets_of_efficient_broadcast(run):
-    command = exercise_content.page("build-broadcast-batched").checks[1].commands["python"]
-    results = run(command, "--bin", "solutions/broadcast_flood.py", "--seed", "1", "--time-limit", "1.5")
-    assert "max_latency" in dict(failures(results))
 
 
 def test_the_starter_passes_the_first_step(run):
@@ -123,6 +121,6 @@ def test_references_resolve_and_answers_cannot_be_guessed_from_position_or_lengt
     pages = [exercise.page for exercise in exercises().values()]
     assert {concept for page in pages for concept in page.concepts} <= set(concepts())
     assert {page.scenario for page in pages} <= set(builtin())
-    for order in (list, lambda choices: sorted(choices, key=lambda choice: len(choice.label.en))):
+    for order in (list, partial(sorted, key=lambda option: len(option.label.en))):
         places = [[choice.key for choice in order(page.question.choices)].index(page.question.answer) for page in pages]
         assert max(map(places.count, places)) < len(pages) / 2

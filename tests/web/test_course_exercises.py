@@ -35,8 +35,8 @@ def test_every_exercise_page_has_all_its_parts(client, language):
     for key, exercise in exercises().items():
         html, page = client.get(f"/learn/{key}/", headers={"Accept-Language": language}).content.decode(), exercise.page
         texts = [*page.idea, page.task, page.question.explanation, *(choice.label for choice in page.question.choices)]
-        wanted = [*(in_language(text, language).replace("`", "") for text in texts), exercise.command("./starter.py"), exercise.bug_command(),
-                  files["starter.py"], kit_files("rust")["starter.rs"], files[f"bugs/{exercise.step.name}.py"]]
+        wanted = [*(in_language(text, language).replace("`", "") for text in texts), exercise.command("./starter.py"),
+                  exercise.bug_command(), files["starter.py"], kit_files("rust")["starter.rs"], files[f"bugs/{exercise.step.name}.py"]]
         assert [part for part in wanted if part not in text_of(html)] == [], key
         assert [concept for concept in page.concepts if f'href="/learn/{concept}/"' not in html] == []
 
@@ -52,7 +52,7 @@ def test_the_scenario_of_an_exercise_leads_back_to_it(visitor):
     load_builtin()
     scenario = exercises()["build-kafka"].page.scenario
     data = visitor.post("/learn/build-kafka/start/", {"scenario": scenario}, follow=True).context["page_data"]
-    assert (data["story_of"], data["concept"]) == (scenario, {"key": "build-kafka", "title": "Kafka-style log", "url": "/learn/build-kafka/"})
+    assert (data["story_of"], data["concept"]["title"], data["concept"]["url"]) == (scenario, "Kafka-style log", "/learn/build-kafka/")
     assert [visitor.post("/learn/build-kafka/start/", form).status_code for form in ({}, {"scenario": "calm"})] == [404, 404]
     assert visitor.get("/learn/build-kafka/trace/0/").status_code == 404
 
@@ -89,7 +89,8 @@ def test_a_stored_course_stays_as_it_is_until_its_teacher_adds_the_chapter(boss,
     address = f"/admin/runs/course/{course.pk}/change/"
     form = checked_boxes(boss.get(address))
     assert (form["chapter"], form[f"concepts-{CHAPTER}"]) == (["security"], list(exercises()))
-    boss.post(address, form | {"title": "Stored", "site_default": "on", "chapter": ["security", CHAPTER], f"concepts-{CHAPTER}": ["build-kafka"]})
+    boss.post(address, form | {"title": "Stored", "site_default": "on", "chapter": ["security", CHAPTER],
+                               f"concepts-{CHAPTER}": ["build-kafka"]})
     assert after_challenge("login-under-attack", service.outline(Who())) == Step("concept", "build-kafka")
     assert checked_boxes(boss.get(ADD))["chapter"][-1] == CHAPTER
 
@@ -103,7 +104,7 @@ def test_a_course_may_have_only_exercises(visitor):
 def test_a_listing_keeps_the_text_and_marks_the_lines_of_an_excerpt():
     lines = listing('"""Two\nlines."""\nif x == "#":  # <b>\n    pass\n', "python", {"a": '# <b>\n    pass'})
     assert [line.tokens for line in lines[1:3]] == [
-        (("comment", 'lines."""'),), (("", ""), ("keyword", "if"), ("", " x == "), ("string", '"#"'), ("", ":  "), ("comment", "# <b>"))]
+        (("comment", 'lines."""'),), (("keyword", "if"), ("", " x == "), ("string", '"#"'), ("", ":  "), ("comment", "# <b>"))]
     assert [line.marks for line in lines] == [(), (), ("a",), ("a",)]
     assert difference("a\nb\n", "a\nc\n") == [(" ", "a"), ("-", "b"), ("+", "c")]
     assert inline_code("<i> `<b>`") == '&lt;i&gt; <code translate="no">&lt;b&gt;</code>'

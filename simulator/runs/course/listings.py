@@ -30,7 +30,8 @@ def listing(source: str, language: str, excerpts: Mapping[str, str] | None = Non
         lines[-1].append(first)
         lines += ([part] for part in rest)
     spans = {key: _line_span(source, excerpt) for key, excerpt in (excerpts or {}).items()}
-    return [Line(tuple(tokens), tuple(key for key, span in spans.items() if index in span)) for index, tokens in enumerate(lines)]
+    return [Line(tuple(token for token in tokens if token[1]), tuple(key for key, span in spans.items() if index in span))
+            for index, tokens in enumerate(lines)]
 
 
 def difference(old: str, new: str) -> list[tuple[str, str]]:
