@@ -27,7 +27,7 @@ export function logRoom({ width, height }) {
   return width < 110 ? 0 : Math.max(0, Math.floor((height - 36) / LOG_LINE));
 }
 
-/** `view`: {node, ills, selected, hovered, failed: its error ended the test, lines: of standard error, hint: lines to show without state} */
+/** `view`: {node, ills, selected, hovered, failed: its error ended the test, lines: of standard error, hint: shown if it has no state} */
 export function drawCard(context, box, view, theme) {
   const isLarge = isLargeCard(box);
   const head = Math.min(box.height, isLarge ? 30 : box.height >= 56 ? 24 : 19);
@@ -37,7 +37,8 @@ export function drawCard(context, box, view, theme) {
   const inner = { x: box.x + inset, width: box.width - 2 * inset };
   Object.assign(context, { textAlign: "left", textBaseline: "middle" });
   drawHead(context, { ...inner, y: box.y + (hasBody ? head : box.height) / 2 + 0.5 }, isLarge ? 16 : box.width < 44 ? 10 : 13, view, theme);
-  if (hasBody) drawBody(context, { ...inner, y: box.y + head + (isLarge ? 3 : 0), height: box.height - head - (isLarge ? 8 : 1) }, isLarge, view, theme);
+  const body = { ...inner, y: box.y + head + (isLarge ? 3 : 0), height: box.height - head - (isLarge ? 8 : 1) };
+  if (hasBody) drawBody(context, body, isLarge, view, theme);
   drawSelection(context, box, 8, view, theme);
 }
 
@@ -45,11 +46,12 @@ export function drawCard(context, box, view, theme) {
 export function drawClient(context, box, view, theme) {
   const { x, y, width, height } = box;
   roundRect(context, x + 0.5, y + 0.5, width - 1, height - 1, height / 2);
-  Object.assign(context, { fillStyle: view.waiting ? theme.unknown : theme.sunken, strokeStyle: view.waiting ? theme.unknown : theme.line2, lineWidth: 1 }).fill();
+  const [fill, edge, ink] = view.waiting ? [theme.unknown, theme.unknown, theme.surface] : [theme.sunken, theme.line2, theme.ink2];
+  Object.assign(context, { fillStyle: fill, strokeStyle: edge, lineWidth: 1 }).fill();
   context.stroke();
   drawSelection(context, box, height / 2, view, theme);
   if (width < 24) return;
-  Object.assign(context, { font: `500 11px ${theme.font}`, fillStyle: view.waiting ? theme.surface : theme.ink2, textAlign: "center", textBaseline: "middle" });
+  Object.assign(context, { font: `500 11px ${theme.font}`, fillStyle: ink, textAlign: "center", textBaseline: "middle" });
   context.fillText(view.node.id, x + width / 2, y + height / 2 + 0.5);
   context.textAlign = "left";
 }
@@ -57,7 +59,8 @@ export function drawClient(context, box, view, theme) {
 function drawFrame(context, box, head, { node, ills, failed }, theme) {
   const outline = () => roundRect(context, box.x + 0.5, box.y + 0.5, box.width - 1, box.height - 1, box.height < 30 ? 4 : 8);
   outline();
-  context.fillStyle = failed ? theme.failedSoft : node.state === "down" ? theme.stoppedSoft : node.role === SERVICE ? theme.sunken : theme.raised;
+  context.fillStyle = failed ? theme.failedSoft : node.state === "down" ? theme.stoppedSoft : node.role === SERVICE ? theme.sunken
+    : theme.raised;
   context.fill();
   context.save();
   context.clip();
@@ -74,7 +77,8 @@ function drawFrame(context, box, head, { node, ills, failed }, theme) {
 
 function drawHead(context, { x, y, width }, size, { node, ills, failed, timers }, theme) {
   const leads = isLeader(node);
-  const left = badges(context, x, y, size * 0.36, ills.slice(0, 1), leads ? { ...theme, stopped: theme.ground, unknown: theme.ground } : theme);
+  const colours = leads ? { ...theme, stopped: theme.ground, unknown: theme.ground } : theme;
+  const left = badges(context, x, y, size * 0.36, ills.slice(0, 1), colours);
   const right = x + width - (timers && width >= 68 ? 16 : 0);
   Object.assign(context, { font: `650 ${size}px ${theme.font}`, fillStyle: leads ? theme.ground : theme.ink });
   const name = width < 30 && !ills.length ? node.id : fitText(context, node.id, right - left);
@@ -105,20 +109,24 @@ function drawBody(context, area, isLarge, { node, lines = [], hint = [] }, theme
     write(name, area.x, y, column - 4, `400 ${size}px ${theme.font}`, theme.ink3);
     write(plainText(value), area.x + column, y, area.width - column, `600 ${size}px ${theme.font}`, theme.ink);
   });
-  const notes = fields.length > shown.length ? [t("and {count} more", { count: fields.length - shown.length })] : !fields.length && isLarge ? hint : [];
+  const notes = fields.length > shown.length ? [t("and {count} more", { count: fields.length - shown.length })]
+    : !fields.length && isLarge ? hint : [];
   const noted = notes.slice(0, room - shown.length);
-  noted.forEach((note, row) => write(note, area.x, area.y + (shown.length + row + 0.5) * pitch, area.width, `400 11px ${theme.font}`, theme.ink3));
+  noted.forEach((note, row) =>
+    write(note, area.x, area.y + (shown.length + row + 0.5) * pitch, area.width, `400 11px ${theme.font}`, theme.ink3));
   const used = (shown.length + noted.length) * pitch;
   const count = Math.min(lines.length, Math.floor((area.height - used - (used ? 5 : 0)) / LOG_LINE));
   if (count <= 0) return;
   const top = used ? area.y + area.height - count * LOG_LINE : area.y;
   Object.assign(context, { fillStyle: theme.line }).fillRect(area.x, top - 2, area.width, 1);
-  lines.slice(-count).forEach(({ text }, row) => write(text, area.x, top + (row + 0.5) * LOG_LINE, area.width, `400 11px ${theme.mono}`, theme.ink2));
+  lines.slice(-count).forEach(({ text }, row) =>
+    write(text, area.x, top + (row + 0.5) * LOG_LINE, area.width, `400 11px ${theme.mono}`, theme.ink2));
 }
 
 /** Each value is below its name. A role needs no name. */
 function drawNarrowState(context, { x, y, width }, fields, room, theme) {
-  const rows = fields.flatMap(([name, value]) => [...(ROLE_FIELDS.includes(name) ? [] : [[name, false]]), [plainText(value), true]]).slice(0, room);
+  const rows = fields.flatMap(([name, value]) => [...(ROLE_FIELDS.includes(name) ? [] : [[name, false]]), [plainText(value), true]])
+    .slice(0, room);
   rows.slice(0, rows.findLastIndex(([, isValue]) => isValue) + 1).forEach(([text, isValue], row) => {
     drawText(context, text, x, y + (row + 0.5) * 14, width, `${isValue ? 600 : 400} 11px ${theme.font}`, isValue ? theme.ink : theme.ink3);
   });

@@ -1,6 +1,7 @@
 // The checks of a finished test, and how it was recorded. The inspector and the results both show them.
 
 import { html } from "../../lib/html.js";
+import { sentences } from "../../lib/status.js";
 import { t } from "../../lib/text.js";
 import { checksOf } from "./phases.js";
 import { sentenceText } from "./program_text.js";
@@ -18,8 +19,10 @@ export function Checks({ desk, run, brief = false }) {
       <div><p><b>${titles[check.verdict]}</b> ${check.title}</p>
         ${(!brief || check.verdict !== "yes") && html`<p class="promise-how">${sentenceText(check)}</p>`}
         <p class="check-links">
-          ${check.conflict?.length > 0 && html`<button type="button" class="link-button" onClick=${() => showCounterexample(desk, check)}>${t("Show the counterexample")}</button>`}
-          ${breach && desk.explains(breach) && html`<button type="button" class="link-button" onClick=${() => desk.explain(breach)}>${t("Why?")}</button>`}</p></div></li>`;
+          ${check.conflict?.length > 0 && html`<button type="button" class="link-button" onClick=${() => showCounterexample(desk, check)}>
+            ${t("Show the counterexample")}</button>`}
+          ${breach && desk.explains(breach) && html`<button type="button" class="link-button" onClick=${() => desk.explain(breach)}>
+            ${t("Why?")}</button>`}</p></div></li>`;
   })}</ul>`;
 }
 
@@ -32,10 +35,13 @@ export function Provenance({ run }) {
 
 function repeatability({ config, summary }) {
   if (!config.deterministic) {
-    return t("This is a recording of processes in real time. Another run with the same seed has the same faults, but its timing and verdict may differ. The causes of messages other than replies are inferred.");
+    return sentences(t("This is a recording of processes in real time."),
+      t("Another run with the same seed has the same nemesis schedule, but its timing and verdict may differ."),
+      t("The causes of messages other than replies are inferred."));
   }
   const repeatable = summary?.output?.repeatable;
   if (repeatable) return t("The program ran in virtual time, and a second run with this seed gave the same output.");
-  return repeatable === false ? t("The program ran in virtual time, but a second run with this seed gave different output, so it is not repeatable.")
+  return repeatable === false
+    ? t("The program ran in virtual time, but a second run with this seed gave different output, so it is not repeatable.")
     : t("The program runs in virtual time. Whether it is repeatable has not been verified for this run.");
 }

@@ -29,7 +29,9 @@ export function sidesOf(ids, cut) {
     if (!left.delete(first)) continue;
     const side = [first];
     for (const member of side) {
-      for (const other of left) if (!(down.has(`${member} ${other}`) && down.has(`${other} ${member}`)) && left.delete(other)) side.push(other);
+      const reached = [...left].filter((other) => !down.has(`${member} ${other}`) || !down.has(`${other} ${member}`));
+      for (const other of reached) left.delete(other);
+      side.push(...reached);
     }
     sides.push(ids.filter((id) => side.includes(id)));
   }
@@ -46,9 +48,11 @@ export function partitionText(ids, cut) {
   const down = new Set(cut.map(([src, dst]) => `${src} ${dst}`));
   const links = cut.filter(([src, dst]) => !down.has(`${dst} ${src}`) || ids.indexOf(src) < ids.indexOf(dst));
   if (links.length >= MAX_NAMED) {
-    return t("partial network partition: {count} of {all} links are down", { count: number(links.length), all: number((ids.length * (ids.length - 1)) / 2) });
+    return t("partial network partition: {count} of {all} links are down",
+      { count: number(links.length), all: number((ids.length * (ids.length - 1)) / 2) });
   }
-  return t("link failure: {links}", { links: links.map(([src, dst]) => `${src} ${down.has(`${dst} ${src}`) ? "↮" : "↛"} ${dst}`).join(", ") });
+  return t("link failure: {links}",
+    { links: links.map(([src, dst]) => `${src} ${down.has(`${dst} ${src}`) ? "↮" : "↛"} ${dst}`).join(", ") });
 }
 
 /** The altered links that have any effect. */
@@ -61,7 +65,9 @@ export function impairmentText(ids, links) {
   const impaired = impairedLinks(links);
   if (!impaired.length) return "";
   const effects = new Set(impaired.map(alteration));
-  if (effects.size === 1 && impaired.length === ids.length * (ids.length - 1)) return t("messages between all nodes: {effect}", { effect: [...effects][0] });
+  if (effects.size === 1 && impaired.length === ids.length * (ids.length - 1)) {
+    return t("messages between all nodes: {effect}", { effect: [...effects][0] });
+  }
   return tn("{count} link is slow or lossy", "{count} links are slow or lossy", impaired.length);
 }
 

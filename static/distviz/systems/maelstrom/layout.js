@@ -56,7 +56,8 @@ function cellsOf(count, config, links, area) {
   if (shape === "total" && links.length && count <= MAX_IN_FRAME) return frameCells(count, hub, area);
   const tree = shape.startsWith("tree") && treeCells(count, branchesOf(shape), area);
   if (tree) return tree;
-  const columns = shape === "grid" ? Math.ceil(Math.sqrt(count)) : Math.min(count, Math.ceil(Math.sqrt((count * area.width) / (1.3 * area.height))));
+  const columns = shape === "grid" ? Math.ceil(Math.sqrt(count))
+    : Math.min(count, Math.ceil(Math.sqrt((count * area.width) / (1.3 * area.height))));
   const cells = rows(Array(Math.ceil(count / columns)).fill(columns), area, MAX_CARD);
   const winding = (index) => (Math.floor(index / columns) % 2 ? index + columns - 1 - 2 * (index % columns) : index);
   return Array.from({ length: count }, (_, index) => cells[shape === "line" ? winding(index) : index]);
@@ -64,9 +65,11 @@ function cellsOf(count, config, links, area) {
 
 function ringCells(count, area) {
   const strip = area.height < 420 ? 36 : 52;
-  const most = [Math.min(MAX_CARD.width, area.width * (area.width < NARROW ? 0.42 : 0.29)), Math.min(MAX_CARD.height + strip, area.height * 0.4)];
+  const most = [Math.min(MAX_CARD.width, area.width * (area.width < NARROW ? 0.42 : 0.29)),
+    Math.min(MAX_CARD.height + strip, area.height * 0.4)];
   const middle = area.y + area.height / 2;
-  return ring(count, area, most, [64, strip + 34])?.map((box) => ({ ...box, strip, centred: true, below: box.y + box.height / 2 > middle + 1 }));
+  return ring(count, area, most,
+    [64, strip + 34])?.map((box) => ({ ...box, strip, centred: true, below: box.y + box.height / 2 > middle + 1 }));
 }
 
 /** Cells along the edges of `area`, clockwise, which leaves the middle to the links. The node `hub`, if any, is in the middle. */
@@ -82,12 +85,14 @@ function frameCells(count, hub, area) {
   const range = (length) => [...Array(length).keys()];
   const cells = [
     ...range(columns - 1).map((column) => grid[column]), ...range(height - 1).map((row) => side(row, columns - 1)),
-    ...range(columns).map((column) => ({ ...grid.at(-1 - column), below: true })), ...range(height - 2).map((row) => side(height - 2 - row, 0)),
+    ...range(columns).map((column) => ({ ...grid.at(-1 - column), below: true })),
+      ...range(height - 2).map((row) => side(height - 2 - row, 0)),
   ].slice(0, around);
   if (hub === undefined) return cells;
   const scale = Math.min(1.7, columns - 2, height - 2);
   const size = { width: scale * grid[0].width, height: scale * grid[0].height };
-  return cells.toSpliced(hub, 0, { ...grid[0], ...size, x: area.x + (area.width - size.width) / 2, y: area.y + (area.height - size.height - lift * (height - 1)) / 2 });
+  return cells.toSpliced(hub, 0,
+    { ...grid[0], ...size, x: area.x + (area.width - size.width) / 2, y: area.y + (area.height - size.height - lift * (height - 1)) / 2 });
 }
 
 /** One row for each level, with parents above their children; null if the widest level does not fit. */

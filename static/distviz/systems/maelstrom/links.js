@@ -70,7 +70,8 @@ export class Links extends Wires {
     const [left, right, top, bottom] = [Math.min(x0, x1), Math.max(x0, x1), Math.min(y0, y1), Math.max(y0, y1)];
     const isNear = ({ points }) => Math.max(points[0], points.at(-2)) >= left && Math.min(points[0], points.at(-2)) <= right
       && Math.max(points[1], points.at(-1)) >= top && Math.min(points[1], points.at(-1)) <= bottom;
-    return this.direct.filter((link) => isNear(link) && crosses(link, x0, y0, x1, y1)).flatMap((link) => [this.name(link, false), this.name(link, true)]);
+    return this.direct.filter((link) => isNear(link) && crosses(link, x0, y0, x1, y1))
+      .flatMap((link) => [this.name(link, false), this.name(link, true)]);
   }
 
   /** Colours the links without labelling each. The status line gives the amounts. */
@@ -105,6 +106,7 @@ function centreOf({ x, y, width, height }) {
 }
 
 function straight(a, b, from, to) {
-  const points = Float32Array.from({ length: 2 * (STEPS + 1) }, (_, at) => from[at % 2] + ((to[at % 2] - from[at % 2]) * (at >> 1)) / STEPS);
+  const points = Float32Array.from({ length: 2 * (STEPS + 1) },
+    (_, at) => from[at % 2] + ((to[at % 2] - from[at % 2]) * (at >> 1)) / STEPS);
   return { a, b, points };
 }

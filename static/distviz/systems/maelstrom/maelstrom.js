@@ -31,14 +31,16 @@ export function adapt(kernel) {
     standing: statusLine,
     Verdict: results.component("Verdict"),
     Outcome: results.component("Outcome"),
-    panels: { Trail: (props) => html`<${Trail} ...${props} note=${props.desk.lanes.value[0].run.config.deterministic ? t("virtual time") : t("real time")} />` },
+    panels: { Trail: TestTrail },
     tabs: () => kernel.tabs().map((tab) => (tab.key === "history" ? { ...tab, View: History } : tab)),
-    logKinds: () => kernel.logKinds().map((kind) => ({ ...kind, title: { note: t("Standard error"), change: t("Reported state") }[kind.key] ?? kind.title })),
+    logKinds: () => kernel.logKinds()
+      .map((kind) => ({ ...kind, title: { note: t("Standard error"), change: t("Reported state") }[kind.key] ?? kind.title })),
     hands() {
       const usual = kernel.hands();
       return this.desk?.system.recorded ? { ...usual, hands: [usual.hands[0], recordedReason()], uncut: recordedReason() } : usual;
     },
-    nodes: (desk) => shownNodes(desk.frame()?.nodes ?? [], desk.lanes.peek()[0].store).map(({ id }) => id).filter((id) => id !== SETUP_CLIENT),
+    nodes: (desk) => shownNodes(desk.frame()?.nodes ?? [], desk.lanes.peek()[0].store).map(({ id }) => id)
+      .filter((id) => id !== SETUP_CLIENT),
     cutWords: ({ nodes, cut }) => partitionText(serverIds(nodes), cut),
     barred: (desk) => (desk.system.recorded ? recordedReason() : outsideLoad(desk.lanes.peek()[0].store, desk.cursor.peek())),
     offers: (desk, target) => offers(kernel, desk, target),
@@ -52,19 +54,27 @@ function prepare(data) {
   const [{ config, nodes, summary }] = data.runs;
   const recorded = Boolean(config.recording) && !data.feed;
   const refused = recorded ? data.system.actions.map(({ kind }) => [kind, recordedReason()])
-    : config.deterministic ? [] : ["skew", "drift"].map((kind) => [kind, t("Only a deterministic program takes its clock from the simulator.")]);
+    : config.deterministic ? []
+      : ["skew", "drift"].map((kind) => [kind, t("Only a deterministic program takes its clock from the simulator.")]);
   const messages = [];
   const system = {
-    ...data.system, messages, recorded, experiments: !recorded && data.system.experiments, refuses: { ...data.system.refuses, ...Object.fromEntries(refused) },
+    ...data.system, messages, recorded, experiments: !recorded && data.system.experiments,
+    refuses: { ...data.system.refuses, ...Object.fromEntries(refused) },
     adaptSegment: (segment) => adaptSegment(segment, messages, config, summary?.output?.checks),
     diagram: {
       notesAreLogs: true, arrange: arrangeLanes,
       hidden: summary?.output?.operations.count === 0 ? [] : [nodes.findIndex(({ id }) => id === SETUP_CLIENT)],
-      networkText: ({ cut, links }) => [partitionText(config.nodes, cut), impairmentText(config.nodes, links)].filter(Boolean).join(t("; ")),
+      networkText: ({ cut, links }) => [partitionText(config.nodes, cut), impairmentText(config.nodes, links)].filter(Boolean)
+        .join(t("; ")),
     },
   };
   refinements.set(system.key, (frame) => ({ partitionable: () => serverIds(frame.nodes) }));
   return { ...data, system, ...(recorded && { scenario: null, trial: null }) };
+}
+
+function TestTrail(props) {
+  const { deterministic } = props.desk.lanes.value[0].run.config;
+  return html`<${Trail} ...${props} note=${deterministic ? t("virtual time") : t("real time")} />`;
 }
 
 function recordedReason() {

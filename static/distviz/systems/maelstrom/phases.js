@@ -7,7 +7,8 @@ const WITH_FINAL_READS = ["broadcast", "g-set", "g-counter", "pn-counter", "kafk
 /** {start_ns, limit_ns, end_ns}: the start and end of the load, and the end of the test. Each is Infinity until it is known. */
 export function testTimes(store) {
   const { start_ns, end_ns } = store.segments().at(-1)?.meta.test ?? {};
-  return { start_ns: start_ns ?? Infinity, limit_ns: (start_ns ?? Infinity) + Math.round(store.config.time_limit_s * 1e9), end_ns: end_ns ?? Infinity };
+  return { start_ns: start_ns ?? Infinity, limit_ns: (start_ns ?? Infinity) + Math.round(store.config.time_limit_s * 1e9),
+    end_ns: end_ns ?? Infinity };
 }
 
 /** "starting", "load", "draining", "recovery", "final reads" or "finished". */
@@ -23,7 +24,8 @@ export function phaseOf(store, frame) {
 /** The name of a phase. */
 export function phaseTitle(phase) {
   return {
-    starting: t("Starting"), load: t("Load"), draining: t("End of load"), recovery: t("Recovery"), "final reads": t("Final reads"), finished: t("Finished"),
+    starting: t("Starting"), load: t("Load"), draining: t("End of load"), recovery: t("Recovery"), "final reads": t("Final reads"),
+      finished: t("Finished"),
   }[phase];
 }
 
@@ -31,7 +33,8 @@ export function phaseTitle(phase) {
 export function checksOf({ summary }) {
   const { checks = [], repeatable } = summary?.output ?? {};
   const said = t("Two runs with the same seed gave different output. Take all timers and randomness from the adapter.");
-  return repeatable === false ? [...checks, { group: "repeatable", model: "repeatable", title: t("Repeatable"), verdict: "unknown", said }] : checks;
+  return repeatable === false ? [...checks, { group: "repeatable", model: "repeatable", title: t("Repeatable"), verdict: "unknown", said }]
+    : checks;
 }
 
 /** The verdict of a finished run: "yes", "no" or "unknown". */

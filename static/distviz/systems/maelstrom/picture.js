@@ -45,7 +45,8 @@ export class Picture extends Cards {
   know(shown, view) {
     this.waiting = new Set(shown.open.map(({ client }) => client));
     this.failed = failedNode(view, shown.t_ns);
-    this.lines = shown.nodes.map(({ id, role }, place) => (role === SERVER ? stderrLines(view.store, id, shown.t_ns, logRoom(this.boxes[place])) : []));
+    this.lines = shown.nodes.map(({ id, role }, place) =>
+      (role === SERVER ? stderrLines(view.store, id, shown.t_ns, logRoom(this.boxes[place])) : []));
   }
 
   particulars({ id }, place) {
@@ -55,7 +56,8 @@ export class Picture extends Cards {
   /** Only the program's own timers, which end with the test. */
   drawTimers(context, shown, timers, now_ns) {
     if (shown.t_ns >= this.end_ns) return;
-    const own = [...timers].map(([id, pending]) => [id, pending.filter(({ name }) => name === "program")]).filter(([, pending]) => pending.length);
+    const own = [...timers].map(([id, pending]) => [id, pending.filter(({ name }) => name === "program")])
+      .filter(([, pending]) => pending.length);
     super.drawTimers(context, shown, new Map(own), now_ns);
   }
 
@@ -66,7 +68,8 @@ export class Picture extends Cards {
   drawOne(context, box, view, place) {
     if (box === HIDDEN) return;
     if (view.node.role === CLIENT) return void drawClient(context, box, view, this.theme);
-    const hint = place === 0 && !this.reportsState && !view.failed ? [t("No state reported. Write to stderr:"), '@state {"key": "value"}'] : [];
+    const hint = place === 0 && !this.reportsState && !view.failed ? [t("No state reported. Write to stderr:"), '@state {"key": "value"}']
+      : [];
     drawCard(context, box, { ...view, lines: this.lines[place], hint }, this.theme);
     this.nodeEntries[place] = view.ills.map(markEntry);
   }
@@ -76,7 +79,8 @@ export class Picture extends Cards {
       { key: "client", words: t("client"), draw: swatch((theme) => theme.sunken, (theme) => theme.line2) },
       this.waiting.size > 0 && { key: "waiting", words: t("client waiting for a reply"), draw: swatch((theme) => theme.unknown) },
       nodes.some(isLeader) && { key: "leader", words: t("reports that it is the leader"), draw: swatch((theme) => theme.accent) },
-      this.wires.hasSides && { key: "side", words: t("partitioned from the rest"), draw: swatch((theme) => theme.failedSoft, (theme) => theme.failed, [3, 2]) },
+      this.wires.hasSides && { key: "side", words: t("partitioned from the rest"),
+        draw: swatch((theme) => theme.failedSoft, (theme) => theme.failed, [3, 2]) },
       !this.reportsState && !isLargeCard(this.boxes[0]) && { key: "state", words: t("no @state reported: select a node to see how") },
     ];
   }

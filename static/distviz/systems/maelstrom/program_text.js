@@ -16,7 +16,10 @@ export function jsonLine(value) {
 export function jsonBlock(value, indent = "") {
   const line = jsonLine(value);
   const isList = Array.isArray(value);
-  if (line.length <= LINE_LENGTH || typeof value !== "object" || (isList && value.every((item) => item === null || typeof item !== "object"))) return line;
+  if (line.length <= LINE_LENGTH || typeof value !== "object"
+    || (isList && value.every((item) => item === null || typeof item !== "object"))) {
+    return line;
+  }
   const inner = `${indent}  `;
   const items = Object.entries(value).map(([key, item]) => `${inner}${isList ? "" : `${JSON.stringify(key)}: `}${jsonBlock(item, inner)}`);
   return `${isList ? "[" : "{"}\n${items.join(",\n")}\n${indent}${isList ? "]" : "}"}`;
@@ -46,7 +49,9 @@ export function setText(elements, maxRanges = Infinity) {
     else ranges.push([element, element]);
   }
   const others = elements.filter((element) => !Number.isInteger(element)).map(jsonLine);
-  const items = [...ranges.map(([first, last]) => (first === last ? `${first}` : `${first}${last === first + 1 ? ", " : "–"}${last}`)), ...others];
+  const items = [...ranges.map(([first, last]) => (first === last ? `${first}` : `${first}${last === first + 1 ? ", " : "–"}${last}`)),
+    ...others];
   const shown = items.length > maxRanges ? [...items.slice(0, maxRanges - 1), "…", items.at(-1)] : items;
-  return tn("{count} element: {elements}", "{count} elements: {elements}", elements.length, { count: number(elements.length), elements: shown.join(", ") });
+  return tn("{count} element: {elements}", "{count} elements: {elements}", elements.length,
+    { count: number(elements.length), elements: shown.join(", ") });
 }

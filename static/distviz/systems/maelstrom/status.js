@@ -26,7 +26,9 @@ export function statusLine(lane, t_ns, { tab, system }) {
   if (phase === "finished") return { ...verdictStatus(run), next: evidence };
   const faults = activeFaults(frame);
   const late = frame.open.filter(({ invoked_ns }) => t_ns - invoked_ns >= Math.max(WINDOW_NS, 10e6 * store.config.network.latency_ms));
-  const waiting = late.length > 0 && tn("{count} operation has been pending for {time}", "{count} operations have been pending for up to {time}",
+  const isPolling = phase === "final reads" && store.config.workload === "kafka"; // its final read takes many requests
+  const waiting = late.length > 0 && !isPolling
+    && tn("{count} operation has been pending for {time}", "{count} operations have been pending for up to {time}",
     late.length, { count: number(late.length), time: span(t_ns - late[0].invoked_ns) });
   const clauses = [...faults.map(({ text }) => text), waiting, progressText(phase, store, frame)].filter(Boolean);
   return {
@@ -65,7 +67,8 @@ function verdictStatus(run) {
   const check = decidingCheck(run);
   const count = output.operations.count;
   if (!check) {
-    const facts = tn("every check passed on {count} operation", "every check passed on {count} operations", count, { count: number(count) });
+    const facts = tn("every check passed on {count} operation", "every check passed on {count} operations", count,
+      { count: number(count) });
     return status(HEALTHY, t("Finished, valid"), facts);
   }
   const facts = sentenceText(check).replace(/[.。]$/, "");
@@ -90,7 +93,8 @@ function progressText(phase, store, { t_ns, open }) {
   if (phase === "load") return recentOperations(store, t_ns, Math.min(WINDOW_NS, t_ns - start_ns));
   if (phase === "final reads") return tn("{count} client is reading", "{count} clients are reading", open.length, count);
   if (phase === "draining") return tn("waiting for the last operation", "waiting for the last {count} operations", open.length, count);
-  return t("no faults and no requests; the final reads begin in {time}", { time: span(Math.max(0, limit_ns + store.config.recovery_s * 1e9 - t_ns)) });
+  return t("no faults and no requests; the final reads begin in {time}",
+    { time: span(Math.max(0, limit_ns + store.config.recovery_s * 1e9 - t_ns)) });
 }
 
 /** Counts the operations that ended in the `window_ns` up to `t_ns`. Failures are no alarm: a failed compare-and-set is a valid reply. */
@@ -101,10 +105,14 @@ function recentOperations(store, t_ns, window_ns) {
       if (outcome && completed_ns >= t_ns - window_ns && completed_ns <= t_ns) outcomes.set(id, outcome);
     }
   }
-  if (!outcomes.size) return window_ns < WINDOW_NS ? t("no operation has completed yet") : t("no operation completed in the last {time}", { time: span(window_ns) });
+  if (!outcomes.size) {
+    return window_ns < WINDOW_NS ? t("no operation has completed yet")
+      : t("no operation completed in the last {time}", { time: span(window_ns) });
+  }
   const ok = [...outcomes.values()].filter((outcome) => outcome === "ok").length;
   const values = { count: number(ok), all: number(outcomes.size), time: span(window_ns) };
-  return ok === outcomes.size ? tn("{count} operation succeeded in the last {time}", "{count} operations succeeded in the last {time}", ok, values)
+  return ok === outcomes.size
+    ? tn("{count} operation succeeded in the last {time}", "{count} operations succeeded in the last {time}", ok, values)
     : t("{count} of {all} operations succeeded in the last {time}", values);
 }
 
