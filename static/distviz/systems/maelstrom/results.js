@@ -43,7 +43,7 @@ export function Outcome({ lane: { run } }) {
         { name: t("with clients"), ...perOperation(net.clients) },
         { name: t("all"), ...perOperation(net.all) }]} />`}
     ${stable && html`<${Figures} title=${t("Stable latency")}
-      about=${t("The time from an element's acknowledgement to the start of the last read that missed it.")}
+      about=${t("From when an element is first acknowledged or read to the start of the last read that missed it.")}
       figures=${times([[t("minimum"), stable["0"]], [t("median"), stable["0.5"], true], ["p95", stable["0.95"]], ["p99", stable["0.99"]],
         [t("maximum"), stable["1"], true]])} />`}
     ${latency?.count > 0 && html`<${Figures} title=${t("Operation latency")}

@@ -73,8 +73,9 @@ function verdictStatus(run) {
   }
   const facts = sentenceText(check).replace(/[.。]$/, "");
   if (check.verdict !== "no") return status(DEGRADED, t("Finished, no verdict"), facts);
-  const failed = check.group === "protocol" ? status(VIOLATION, t("Finished, invalid"), facts)
-    : { ...status(VIOLATION, t("Finished, invalid"), t("the check “{title}” failed", { title: check.title })), more: sentenceText(check) };
+  const label = t("Finished, invalid");
+  const failed = check.group === "protocol" ? status(VIOLATION, label, facts)
+    : { ...status(VIOLATION, label, t("the check “{title}” failed", { title: check.title })), more: sentenceText(check) };
   return { ...failed, besides: status(HEALTHY, phaseTitle("finished"), "") };
 }
 
@@ -92,7 +93,9 @@ function progressText(phase, store, { t_ns, open }) {
   if (phase === "starting") return t("the nodes are being initialised");
   if (phase === "load") return recentOperations(store, t_ns, Math.min(WINDOW_NS, t_ns - start_ns));
   if (phase === "final reads") return tn("{count} client is reading", "{count} clients are reading", open.length, count);
-  if (phase === "draining") return tn("waiting for the last operation", "waiting for the last {count} operations", open.length, count);
+  if (phase === "draining") {
+    return tn("waiting for {count} remaining operation", "waiting for {count} remaining operations", open.length, count);
+  }
   return t("no faults and no requests; the final reads begin in {time}",
     { time: span(Math.max(0, limit_ns + store.config.recovery_s * 1e9 - t_ns)) });
 }
