@@ -50,7 +50,7 @@ export class Links extends Wires {
     for (const id of sides.slice(0, -1).flat()) drawSide(context, this.boxes[index.get(id)], theme);
     this.nodes.forEach((node, place) => {
       const home = homeOf(node, this.ids.length);
-      if (home >= 0) drawWire(context, this.between(home, place).points, theme.line);
+      if (home >= 0) drawWire(context, this.between(home, place).points, theme.line2);
     });
     const impaired = impairedLinks(links);
     const isGeneral = impaired.length > MAX_LABELS;
@@ -60,7 +60,7 @@ export class Links extends Wires {
       return drawn.has(Math.min(a, b) * PLACES + Math.max(a, b));
     };
     const shownCut = cut.length > 2 * MAX_LABELS ? cut.filter(isDrawn) : cut;
-    super.draw(context, { index, cut: shownCut, links: isGeneral ? [] : impaired }, marked, theme, { colour: theme.line2 });
+    super.draw(context, { index, cut: shownCut, links: isGeneral ? [] : impaired }, marked, theme, { colour: theme.ink3 });
     if (isGeneral) this.#drawImpaired(context, impaired, cut, theme);
   }
 
