@@ -72,7 +72,7 @@ def results_of(facts: Facts) -> Results:
     progress = _progress(facts)
     checked = facts.workload.check(facts.log.history)
     checks = [Check(WORKLOAD, checked.titles[verdict.model], verdict) for verdict in checked.verdicts]
-    checks = [progress, *checks] if progress.verdict.verdict == NO else [*checks, progress]  # it is the cause of the others
+    checks = [progress, *checks] if progress.verdict.verdict != YES else [*checks, progress]  # it is the cause of the others
     figures |= checked.figures
     return Results([*checks, *_availability(facts), *_targets(facts, figures)], figures)
 

@@ -66,6 +66,13 @@ def command_of(options: Mapping[str, object]) -> Command:
     return find_command(str(options["bin"]), cast(list[str], options["arguments"]), round(cast(float, options["memory_limit"])))
 
 
+def mistyped_flags(options: Mapping[str, object]) -> list[str]:
+    """A warning for each flag with a typographic dash. Published Gossip Glomers scripts have one, and so run without their nemesis."""
+    found = [re.fullmatch(r"[\u2013\u2014]-?([a-z-]+)", word) for word in cast(list[str], options["arguments"])]
+    return [f"Warning: {word[0]} begins with a typographic dash, so it is passed to the program. Did you mean --{word[1]}?"
+            for word in found if word]
+
+
 def seed_of(options: Mapping[str, object]) -> int:
     """The value of --seed, or a random seed."""
     seed = options["seed"]

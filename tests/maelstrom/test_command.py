@@ -41,6 +41,12 @@ def test_flags_of_a_gossip_glomers_script():
     assert arguments == ["-v", "x"]
 
 
+def test_flag_with_a_typographic_dash_is_pointed_out():
+    config, arguments = parsed("\u2013-nemesis", "partition")
+    (warning,) = maelstrom_options.mistyped_flags({"arguments": arguments})
+    assert config.nemesis.faults == () and warning.endswith("Did you mean --nemesis?")
+
+
 @pytest.mark.parametrize(("words", "message"), [
     ("--rate -1", "--rate: "), ("--rate nan", "--rate: "), ("--time-limit 0", "--time-limit: "), ("--latency 1e9", "--latency: "),
     ("--node-count 101", "--node-count must"), ("--concurrency many", "--concurrency must"), ("--nodes a,a", "--nodes: "),

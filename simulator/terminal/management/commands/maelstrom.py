@@ -160,6 +160,8 @@ class Command(TerminalCommand):
             raise ProgramError("--test-count must be from 1 to 1,000,000.")
         config = flags.config_of(options, bool(options["deterministic"]))
         trial = Trial(flags.command_of(options), config, flags.seed_of(options))
+        for warning in flags.mistyped_flags(options):
+            self.say(warning)
         codes = (self.run_and_report(replace(trial, seed=trial.seed + number)) for number in range(count))
         return next(filter(None, codes), 0)
 
