@@ -41,7 +41,7 @@ function Over({ desk, local, test }) {
     <p role="status" class=${differs || test.error || local.feed.ended ? "live-warning" : "live-hint"} title=${text}>${text}</p>
     ${!local.feed.ended && html`<div class="live-buttons">
       <${Choice} local=${local} test=${test} />
-      ${test.parent && !test.folder && html`<button type="button" class="button small" disabled=${busy} onClick=${() => local.keep()}>${t("Keep this branch")}</button>`}
+      ${test.parent && !test.folder && html`<button type="button" class="button small live-keep" disabled=${busy} onClick=${() => local.keep()}>${t("Keep this branch")}</button>`}
       <button type="button" class="button small" disabled=${busy} onClick=${() => local.runAgain()}>${t("Run again with the same faults")}</button>
       ${test.view === "finished" && html`<a class="button quiet icon small" href=${`${test.number}/finished/run.html`} download=${`test-${test.number}.html`}
         aria-label=${t("Save as a single HTML file")} title=${t("Save as a single HTML file")}>${icon("save")}</a>`}

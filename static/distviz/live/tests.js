@@ -1,7 +1,7 @@
 // The tests of one command on the stage: which is shown, following a live one, and what an action does to it.
 // This is `desk.local`, and it stands in for Acting (stage/branching.js).
 
-import { batch, signal } from "../lib/html.js";
+import { batch, computed, signal } from "../lib/html.js";
 import { t } from "../lib/text.js";
 import { Refusal } from "../lib/rest.js";
 import { actionAt, barred } from "../stage/actions.js";
@@ -45,6 +45,8 @@ export class LocalTests {
       this.desk.clock.haste = 1;
     };
     if (follow && this.isLive) this.goLive();
+    const place = computed(() => `${this.test.value.number} ${this.following.value}`); // the stage updates the URL only when the cursor moves
+    place.subscribe(() => history.replaceState({}, "", this.desk.address()));
     this.feed.tests.subscribe(() => queueMicrotask(() => this.#update()));
   }
 
