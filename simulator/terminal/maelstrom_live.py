@@ -95,7 +95,8 @@ class LivePage:
                 if link.requests:
                     self._handle(link.requests.popleft())
                     command.stdout.flush()
-                elif not link.is_open and monotonic() > (link.changed_s + CLOSED_S if link.was_open else idle_s + UNOPENED_S):
+                elif link.is_open is False and monotonic() > (
+                        link.changed_s + CLOSED_S if link.was_open else max(idle_s, link.changed_s) + UNOPENED_S):
                     return
             command.say("--open: the page's server has ended unexpectedly.")
 
