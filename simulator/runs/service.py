@@ -35,7 +35,7 @@ from simulator.runs.runs.exports import (
 )
 from simulator.runs.runs.await_compiler import status_key
 from simulator.runs.runs.presentation import run_json, segment_payload, summary
-from simulator.runs.shelf import change_scenario, delete, load_builtin, parsed, save_scenario, set_visibility
+from simulator.runs.shelf import change_scenario, delete, load_builtin, parsed, parsed_scenario, save_scenario, set_visibility
 from simulator.runs.systems import system, systems
 
 __all__ = [
@@ -48,7 +48,7 @@ __all__ = [
     "hidden_names", "hunt_json", "import_document", "in_words", "judge_file", "judge_text", "check_run", "last_days", "lesson",
     "like_replications", "load_builtin", "most_bytes", "needs_consent", "deletion_warning", "account_deletion_warnings", "sharing_warning", "option_of", "own_submissions",
     "action_kinds",
-    "change_lanes", "parsed", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "attempt_of", "with_teachers",
+    "change_lanes", "parsed", "parsed_scenario", "preview_recording", "private_recordings", "save_challenge", "solved", "students", "attempt_of", "with_teachers",
     "proposed_experiment", "proposed_hunt", "run_cell", "run_json", "save_scenario", "segment_payload",
     "set_kept", "set_visibility", "status_key", "store_architecture", "store_recording", "stored_bytes", "summary", "system", "systems", "traffic_of", "parse_value", "verdicts", "version_of_segment", "why",
     "document_parts", "replication_rows", "written_out", "hidden_from", "hides_bug", "known_scenario",

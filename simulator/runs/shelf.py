@@ -14,6 +14,7 @@ from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.privacy.private_sources import recording_keys
 from simulator.scenarios.document import ScenarioDocument, parse
 from simulator.scenarios.library import builtin
+from simulator.scenarios.program_replay import refuse_program
 
 KEY_LENGTH = 60
 
@@ -21,6 +22,13 @@ KEY_LENGTH = 60
 def parsed(document: Scenario | dict) -> ScenarioDocument:
     """The checked document of a Scenario, or of JSON; Mistake names the field that is wrong."""
     return parse(document.document if isinstance(document, Scenario) else document)
+
+
+def parsed_scenario(document: dict) -> ScenarioDocument:
+    """`parsed`, for a document that is to be saved as a Scenario. The recording of a program belongs to its run alone."""
+    checked = parse(document)
+    refuse_program(checked)
+    return checked
 
 
 def load_builtin() -> int:
@@ -52,7 +60,7 @@ def save_scenario(document: dict, who: Who, key: str | None = None, visibility: 
     Mistake (409, field confirm) where it shares something of a private Recording, unless that is `confirmed`.
     """
     needs_create(who)
-    checked = parse(document)
+    checked = parsed_scenario(document)
     made = Scenario(key=key or _key(checked), document=checked.document(), visibility=_visibility(visibility), origin=origin, **who.marks())
     if visibility != Visibility.PRIVATE:
         needs_consent(disclosure_warning(made), confirmed)
@@ -72,7 +80,7 @@ def change_scenario(scenario: Scenario, who: Who, document: dict | None = None, 
         raise Mistake("key", N_("Built-in scenarios are read-only. Save a copy under a different key."), status=409)
     before, replayed = scenario.document, recording_keys(scenario)
     if document is not None:
-        scenario.document = parse(document).document()
+        scenario.document = parsed_scenario(document).document()
     if visibility is not None:
         needs_consent(sharing_warning(scenario, _visibility(visibility)), confirmed)
         scenario.visibility = visibility

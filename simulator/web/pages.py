@@ -242,7 +242,7 @@ def _stage(request: HttpRequest, who, rows, comparison: Comparison | None):
         raise Mistake("system", custom_systems.unknown(lanes[0]["system"]), status=409)
     t_ns = start_ns(request.GET.get("t"), lanes[0]["duration_ns"])
     challenge = None if comparison else attempt_json(rows[0], who)
-    editable = who.may_create and not (comparison or challenge or service.hides_bug(rows[0], who))
+    editable = who.may_create and not (comparison or challenge or lanes[0]["recorded"] or service.hides_bug(rows[0], who))
     return render(request, "stage.html", {
         "title": (together or lanes[0])["title"], "runs": lanes, "editable": editable,
         "drawn": editable and scenario is None and system_file(lanes[0]["system"], "workbench.js"),

@@ -13,6 +13,8 @@ from simulator.runs.challenges.types import Draft
 from simulator.runs.models import Challenge, Run, Try
 from simulator.runs.privacy.redaction import needs_known_bug
 from simulator.runs.runs import creation, explanation
+from simulator.scenarios.document import parse
+from simulator.scenarios.program_replay import refuse_program
 
 
 def branch(run: Run, at_ns: int, action: dict[str, object], who: Who) -> Run:
@@ -42,12 +44,14 @@ def explanations(run: Run, moments_ns: Iterable[int] = ()) -> list[dict[str, obj
 def draft(run: Run, who: Who) -> Draft:
     """The candidate goals, actions and options for a new challenge."""
     needs_known_bug(run, who)
+    refuse_program(parse(run.document))
     return drafts.draft(run, who)
 
 
 def challenge_of(run: Run, who: Who, texts: Mapping[str, object], goals: Sequence[str], actions: Sequence[str], most: int) -> Challenge:
     """A new challenge whose solution is `run`. Its author can export it, bug included."""
     needs_known_bug(run, who)
+    refuse_program(parse(run.document))
     return drafts.challenge_of(run, who, texts, goals, actions, most)
 
 

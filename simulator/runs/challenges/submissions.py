@@ -15,6 +15,7 @@ from simulator.runs.models import Assignment, Challenge, HandIn, Run, State
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import of_session
 from simulator.runs.privacy.confirmations import needs_consent, sharing_warning
+from simulator.runs.program_runs.storage import is_recorded
 from simulator.runs.told import kept
 
 MAX_CHALLENGES = 50
@@ -127,9 +128,11 @@ def identical_submissions(found: Iterable[Student]) -> dict[int, list[str]]:
 
 
 def with_teachers(run: Run) -> Run:
-    """Annotate `run` with the assignments it was submitted to, whose teachers may then view it."""
+    """Annotate `run` with the assignments and classes it was submitted to, whose teachers may then view it."""
     if run.visibility == Visibility.PRIVATE and run.state == State.DONE:
         run.teachers = [submission.assignment for submission in run.hand_ins.select_related("assignment")]
+        if is_recorded(run):
+            run.teachers += [submission.course_class for submission in run.program_submissions.select_related("course_class")]
     return run
 
 

@@ -11,7 +11,7 @@ from simulator.runs import Forbidden, Mistake, Phrase
 from simulator.runs.access import Who, mine, needs_create
 from simulator.runs.challenges.submissions import name_of
 from simulator.runs.course.outlines import course_outline
-from simulator.runs.models import Course, CourseClass, Membership
+from simulator.runs.models import Course, CourseClass, Membership, Run
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import same_owner
 
@@ -82,7 +82,8 @@ def join_class(course_class: CourseClass, who: Who, name: str = "") -> Membershi
 
 
 def leave_class(course_class: CourseClass, who: Who) -> None:
-    """Leave a class, so that its teacher no longer sees the progress of `who`."""
+    """Leave a class, so that its teacher no longer sees the progress and the submitted runs of `who`."""
+    course_class.program_submissions.filter(run__in=mine(who, Run.objects.order_by())).delete()
     mine(who, course_class.memberships.all()).delete()
 
 
@@ -91,6 +92,7 @@ def remove_learner(course_class: CourseClass, who: Who, membership_id: int) -> N
     require_teacher(course_class, who)
     membership = course_class.memberships.filter(pk=membership_id).first()
     if membership:
+        course_class.program_submissions.filter(run__in=Run.objects.filter(same_owner(membership)).order_by()).delete()
         course_class.memberships.filter(same_owner(membership)).delete()
 
 

@@ -23,11 +23,20 @@ from simulator.runs.course.outlines import (
     course_outline,
     outline,
 )
+from simulator.runs.course.program_submissions import (
+    Submitted,
+    own_program_submissions,
+    program_submissions,
+    submit_program_run,
+    submittable_runs,
+    withdraw_program_run,
+)
 
 __all__ = [
-    "ChapterEntry", "ClassProgress", "Outline", "OutlineChapter", "Progress", "Tally", "assigned_now", "available_concepts",
+    "ChapterEntry", "ClassProgress", "Outline", "OutlineChapter", "Progress", "Submitted", "Tally", "assigned_now", "available_concepts",
     "builtin_chapters", "builtin_outline", "changed_classes", "class_outline", "class_progress", "classes_by_chapter", "course_outline",
-    "delete_class", "is_past_due", "is_right", "join_class", "leave_class", "memberships", "outline", "progress", "record_answer",
-    "record_story", "remove_learner", "require_teacher", "reset_progress", "save_class", "save_course", "tally", "total",
-    "validate_chapters", "with_learner_count",
+    "delete_class", "is_past_due", "is_right", "join_class", "leave_class", "memberships", "outline", "own_program_submissions",
+    "program_submissions", "progress", "record_answer", "record_story", "remove_learner", "require_teacher", "reset_progress",
+    "save_class", "save_course", "submit_program_run", "submittable_runs", "tally", "total", "validate_chapters", "with_learner_count",
+    "withdraw_program_run",
 ]

@@ -30,6 +30,7 @@ from simulator.scenarios.experiments import plan as experiments
 from simulator.scenarios.experiments.axes import CELLS_AT_MOST, options
 from simulator.scenarios.experiments.plan import changed
 from simulator.scenarios.experiments.server_groups import main_group
+from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.questions import plan as question_plan
 
 WHOLE = ("config", "duration_s", "objective")
@@ -62,6 +63,7 @@ def create_experiment(document: dict, who: Who, wanted: dict, scenario: Scenario
     if attempt and (made := attempt.earlier(Experiment.objects)):
         return made
     whole = changed(document, wanted)
+    refuse_program(whole)
     check_loadable(whole.document())
     plan, requests = web_jobs.call(_planned, whole, wanted, who)  # it checks and estimates every Cell
     try:
@@ -117,6 +119,7 @@ def proposed_experiment(document: dict, who: Who) -> dict:
     "first_seed", "duration_s", "warm_up_s", "sizing", "paths": the options that can be axes, "budget", "pace": how fast
     it may go, or None}."""
     whole = parse(document)
+    refuse_program(whole)
     if not whole.facts.has_experiments:
         experiments.planned(whole, {})  # says why not
     found, kind = options(whole), kind_of(whole)

@@ -12,9 +12,9 @@ from simulator.runs.models import Recording, Run
 
 def stored_bytes(who: Who) -> int:
     """The size of the runs and recordings of `who`. A shared trace counts once for each run."""
-    runs = mine(who, Run.objects.order_by()).aggregate(total=Sum("trace_bytes"))["total"]
+    runs = mine(who, Run.objects.order_by()).aggregate(traces=Sum("trace_bytes"), programs=Sum(Length("stored_recording__data")))
     recordings = mine(who, Recording.objects.order_by()).aggregate(total=Sum(Length("arrays")))["total"]
-    return (runs or 0) + (recordings or 0)
+    return sum(size or 0 for size in (runs["traces"], runs["programs"], recordings))
 
 
 def most_bytes(who: Who) -> int | None:

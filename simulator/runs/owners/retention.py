@@ -57,7 +57,7 @@ def _eligible(kind: type[Run | Comparison]) -> QuerySet[Run | Comparison]:
     items = items.exclude(owner=None, session_key="").exclude(branches__isnull=False)
     if kind is Comparison:
         return items.exclude(runs__state__in=UNFINISHED).exclude(runs__branches__isnull=False)
-    items = items.filter(comparison=None, hand_ins=None).exclude(state__in=UNFINISHED)
+    items = items.filter(comparison=None, hand_ins=None, program_submissions=None).exclude(state__in=UNFINISHED)
     return items.exclude(worst_of__isnull=False).exclude(shrunk_from__isnull=False)
 
 

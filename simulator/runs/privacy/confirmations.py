@@ -14,6 +14,7 @@ from simulator.runs.models import Assignment, Challenge, Comparison, Experiment,
 from simulator.runs.owners.owned import Owned, Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.privacy.private_sources import recording_keys, with_parts
+from simulator.runs.program_runs.storage import is_recorded
 from simulator.runs.told import in_language
 
 MAX_NAMED = 5
@@ -24,6 +25,8 @@ def deletion_warning(item: Owned, who: Who) -> Phrase | None:
     """The effect of deleting `item` on other objects, or None if there is none."""
     if isinstance(item, Run) and item.hand_ins.exists():
         return Phrase(N_("This run has been submitted. The teacher will keep the result but will no longer be able to view the run."))
+    if isinstance(item, Run) and is_recorded(item) and item.program_submissions.exists():
+        return Phrase(N_("This run has been submitted to a class. Deleting it withdraws the submission."))
     if isinstance(item, Run | Comparison):
         branches = item.branches.count()
         if isinstance(item, Comparison):

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from functools import partial
-from typing import NotRequired, TypedDict
+from typing import TYPE_CHECKING, NotRequired, TypedDict
 
 from django.db import transaction
 from django.utils import timezone
@@ -23,6 +23,7 @@ from simulator.runs.custom_systems.folder import engine_of, check_loadable
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.quota import needs_quota
 from simulator.runs.privacy.redaction import redact, redacted_document
+from simulator.runs.program_runs import storage as program_storage
 from simulator.runs.recordings.storage import has_large_inputs, inputs_for
 from simulator.runs.runs.documents import checked_journal
 from simulator.runs.runs.recompute import came_from
@@ -30,7 +31,11 @@ from simulator.runs.runs.sharing import borrow, release, share
 from simulator.scenarios.action_validation import check_action
 from simulator.scenarios.checked import checked
 from simulator.scenarios.document import MAX_SEED, ScenarioDocument, ScheduledAction, parse, with_config
+from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.size import expected_work
+
+if TYPE_CHECKING:
+    from simulator.maelstrom.recording import ProgramRecording
 
 LANES_AT_MOST = 4
 
@@ -46,6 +51,7 @@ def create_run(document: dict, who: Who, seed: int | None = None, scenario: Scen
     """A new Run of `document`, queued. `journal`: Actions as documents, on top of the Scenario's own. `older`: see Run."""
     needs_create(who)
     whole = parse(document)
+    refuse_program(whole)
     actions = checked_journal(whole, journal)
     _check_journal_length(len(actions), who)
     run = _new(whole, who, seed, actions, scenario=scenario, visibility=visibility, older=older)
@@ -53,9 +59,22 @@ def create_run(document: dict, who: Who, seed: int | None = None, scenario: Scen
     return run
 
 
+def create_replay(document: ScenarioDocument, recording: "ProgramRecording", who: Who, older: dict | None = None) -> Run:
+    """A new Run that replays a program, queued. `document` is the run that `recording` recorded."""
+    needs_create(who)
+    _check_duration(document, who)
+    run = _unsaved(document, who, recording.header.seed, [], older=older)
+    with transaction.atomic():
+        _begin_all([run], who)
+        program_storage.store(run, recording)
+    return run
+
+
 def compute_anew(run: Run, who: Who) -> Run:
     """A new Run of the same by today's engine. It shows what an older one had made of it."""
     older = came_from(run.engine_version, run.digest or None, run.summary, run.document["config"], today=engine_of(run.document))
+    if program_storage.is_recorded(run):
+        return create_replay(parse(run.document), *program_storage.stored(run).values(), who, older)
     return create_run(run.document, who, run.seed, run.scenario, run.journal, older=older)
 
 
@@ -92,6 +111,7 @@ def create_comparison(document: dict, lanes: list[dict], who: Who, scenario: Sce
     """A Run for each of `lanes` ({"title", "config": what differs}), on the same seed, arrivals and demands."""
     needs_create(who)
     whole = parse(document)
+    refuse_program(whole)
     if not 2 <= len(lanes) <= LANES_AT_MOST:
         raise Mistake("lanes", Phrase(N_("lanes must be a list of 2 to {most} lanes."), most=LANES_AT_MOST))
     comparison = Comparison(title=whole.document()["title"], document=whole.document(), scenario=scenario, visibility=visibility, **who.marks())
@@ -148,6 +168,7 @@ def _branch(parent: Run, at_ns: int, action: dict, who: Who, comparison: Compari
     if not can_see(who, parent):
         raise Mistake("run", N_("Run not found."), status=404)
     document = parse(parent.document)
+    refuse_program(document)
     raw = checked(ScheduledAction, {**action, "at_ns": at_ns}, "action").model_dump()
     others = [*parent.document["actions"], *parent.journal]
     done = check_action(document.facts, document.options, raw, parent.duration_ns, others, "action")
@@ -201,6 +222,10 @@ def _new(document: ScenarioDocument, who: Who, seed: int | None, journal: Iterab
     if isinstance(seed, bool) or not isinstance(seed, int) or not 0 <= seed <= MAX_SEED:
         raise Mistake("seed", Phrase(N_("seed must be an integer from 0 to {most:,}."), most=MAX_SEED))
     _check_size(document, journal, who)
+    return _unsaved(document, who, seed, journal, **fields)
+
+
+def _unsaved(document: ScenarioDocument, who: Who, seed: int, journal: list[Action], **fields) -> Run:
     cut = plan(document.duration_ns)
     return Run(
         document=document.document(), seed=seed, journal=[action.document() for action in journal],
@@ -215,11 +240,16 @@ def _check_journal_length(length: int, who: Who) -> None:
         raise Mistake("journal", Phrase(sentence, most=who.budget.journal), status=413)
 
 
-def _check_size(document: ScenarioDocument, journal: list[Action], who: Who) -> None:
+def _check_duration(document: ScenarioDocument, who: Who) -> None:
     budget = who.budget
     if document.duration_ns > budget.simulated_s * S:
         sentence = N_("duration_s exceeds your limit of {most:,}.")
         raise Mistake("duration_s", Phrase(sentence, most=budget.simulated_s), status=413)
+
+
+def _check_size(document: ScenarioDocument, journal: list[Action], who: Who) -> None:
+    refuse_program(document)
+    _check_duration(document, who)
     if has_large_inputs(document):
         web_jobs.call(_check_estimate, document, journal, who)
     else:

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from simulator.engine.system import system_named
+from simulator.engine.system import find_system, system_named
 from simulator.engine.words import N_
 from simulator.judges.telling import chrome_trace, jepsen, shiviz
 from simulator.runs import Mistake, Phrase, codec
@@ -15,6 +15,8 @@ from simulator.runs.custom_systems.folder import engine_of
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import usable_by_owner
 from simulator.runs.owners.quota import needs_quota
+from simulator.runs.program_runs.importing import import_program_run
+from simulator.runs.program_runs.storage import is_recorded, stored
 from simulator.runs.recordings.exported_fit import exported_fit
 from simulator.runs.recordings.storage import inputs_of, keep
 from simulator.runs.runs.creation import create_run
@@ -50,16 +52,21 @@ def export_document(run: Run, who: Who | None = None) -> dict:
 def document_parts(run: Run, who: Who | None = None) -> dict:
     """`export_document` with the columns of its recordings as arrays, and its series as an iterator."""
     run = redacted_run(run, who) if who else run
+    recordings = {key: recording.document() for key, recording in stored(run).items()} if is_recorded(run) else _logs(run, who)
+    return {
+        "format": FORMAT, "engine_version": run.engine_version, "scenario": run.document, "seed": run.seed,
+        "journal": run.journal, "recordings": recordings,
+        "state": run.state, "digest": run.digest or None, "summary": run.summary, "series": export_series(run),
+    }
+
+
+def _logs(run: Run, who: Who | None) -> dict:
     document = parse(run.document)
     inputs = inputs_of(document, run)
     names = _names_of(run, list(inputs), who)
     if any(key not in names and _reveals_addresses(recording) for key, recording in inputs.items()):
         raise Mistake("run", N_("This run cannot be exported: its recording is private and contains hashes of client addresses."), status=409)
-    return {
-        "format": FORMAT, "engine_version": run.engine_version, "scenario": run.document, "seed": run.seed,
-        "journal": run.journal, "recordings": {key: _arrays(recording, document) | {"name": names.get(key, key)} for key, recording in inputs.items()},
-        "state": run.state, "digest": run.digest or None, "summary": run.summary, "series": export_series(run),
-    }
+    return {key: _arrays(recording, document) | {"name": names.get(key, key)} for key, recording in inputs.items()}
 
 
 def import_document(document: dict, who: Who) -> Run:
@@ -67,6 +74,9 @@ def import_document(document: dict, who: Who) -> Run:
     needs_create(who)
     needs_quota(who)
     checked = check_document(document)
+    system = checked["scenario"].get("system")
+    if isinstance(system, str) and (facts := find_system(system)) and facts.replays_program:
+        return import_program_run(checked, parse(checked["scenario"]), who)
     for recording in recordings_in(checked).values():
         keep(recording, who)
     whole = parse(checked["scenario"]).document()

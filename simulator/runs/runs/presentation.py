@@ -11,6 +11,7 @@ from simulator.runs.access import Who, can_change, can_see, may_create
 from simulator.runs.privacy.redaction import redact
 from simulator.runs.models import Run, Segment
 from simulator.runs.custom_systems.folder import engine_of
+from simulator.runs.program_runs.storage import is_recorded
 from simulator.runs.runs.await_compiler import compiled_share
 from simulator.runs.systems import chosen_of, nodes_of
 from simulator.runs.advice.imported import calibration_of, calibration_warnings
@@ -41,7 +42,7 @@ def run_json(run: Run, who: Who) -> dict:
         "digest": run.digest or None, "summary": summary(run), "error": told(run.error) or None,
         "engine_version": run.engine_version, "outdated": run.engine_version != engine_of(run.document), "older": older(run), "change": change(run),
         "visibility": run.visibility, "kept": run.kept is not None, "mine": can_change(who, run), "can_act": may_create(who) and can_see(who, run),
-        "created": run.created.isoformat(),
+        "recorded": is_recorded(run), "created": run.created.isoformat(),
     }, run, who)
 
 

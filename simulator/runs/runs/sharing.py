@@ -16,6 +16,7 @@ from django.utils import timezone
 from simulator.runs.models import Loan, Run, State
 from simulator.runs.owners.owned import Visibility
 from simulator.runs.owners.owner_keys import same_owner
+from simulator.runs.program_runs.storage import is_recorded, storable
 from simulator.runs.recordings.storage import traffic_of
 from simulator.runs.runs.identity import trace_key
 from simulator.runs.runs.lineage import joined, part
@@ -60,6 +61,8 @@ def borrow(run: Run) -> None:
 
 def summary_for(run: Run, summary: dict[str, object]) -> dict[str, object]:
     """A shared trace's summary, adapted to `run`: the details of how a log was parsed are private to each owner."""
+    if is_recorded(run):
+        return storable(summary)
     reading = traffic_of(run.document, run)
     return {name: value for name, value in summary.items() if name != "recording"} | ({"recording": reading} if reading else {})
 

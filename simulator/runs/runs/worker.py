@@ -30,6 +30,7 @@ from simulator.runs.jobs import notes
 from simulator.runs.scheduling.leased_work import LeaseHeartbeat, Limit, WorkCancelled, ending_on_error, lease
 from simulator.runs.models import Run, Segment, State
 from simulator.runs.custom_systems.folder import engine_of, check_loadable
+from simulator.runs.program_runs import storage as program_storage
 from simulator.runs.program_runs.verdicts import program_flags
 from simulator.runs.recordings.storage import inputs_of
 from simulator.runs.runs import long_runs
@@ -161,7 +162,8 @@ def prepare(run: Run, inputs: Mapping[str, object] | None = None) -> play.Playin
     """An execution of `run` from its beginning, set up. inputs: its recordings, if they are not in the database."""
     check_loadable(run.document)
     document = parse(run.document)
-    playing = play.prepare(document, run.seed, [Action(**action) for action in run.journal], inputs or inputs_of(document))
+    inputs = inputs or (program_storage.stored(run) if document.facts.replays_program else inputs_of(document))
+    playing = play.prepare(document, run.seed, [Action(**action) for action in run.journal], inputs)
     if run.engine_version != engine_of(run.document) or (run.older and run.older["digest"]):
         playing.spell_as_before()
     return playing

@@ -28,6 +28,7 @@ from simulator.scenarios.document import ScenarioDocument, bare, configured
 from simulator.scenarios.document import parse as parse_scenario
 from simulator.scenarios.library import builtin
 from simulator.scenarios.mistake import Mistake, Phrase
+from simulator.scenarios.program_replay import refuse_program
 from simulator.scenarios.wants import one_of
 
 FORMAT = "distviz-challenge/1"
@@ -143,6 +144,7 @@ def _scenario(document: ChallengeDocument) -> ScenarioDocument:
         scenario = parse_scenario(bare({"format": "distviz-scenario/1"} | raw) | texts)
     except Mistake as mistake:
         raise Mistake(f"scenario.{mistake.field}", Phrase(N_("Invalid scenario: {said}"), said=mistake.sentence), mistake.status) from None
+    refuse_program(scenario)
     if scenario.recordings():
         raise Mistake("scenario", N_("A challenge cannot use a recording, because players may not have access to it."))
     return scenario

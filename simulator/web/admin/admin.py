@@ -39,7 +39,7 @@ class DocumentField(CharField):
     def clean(self, value):
         """The document with every default spelled out."""
         try:
-            return service.parsed(story.with_story(json.loads(super().clean(value)))).document()
+            return service.parsed_scenario(story.with_story(json.loads(super().clean(value)))).document()
         except (ValueError, RecursionError) as trouble:
             raise ValidationError(trouble.say(_) if isinstance(trouble, Mistake) else _("This is not valid JSON.")) from trouble
 

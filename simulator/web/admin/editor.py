@@ -85,7 +85,7 @@ def to_json(document: dict[str, object]) -> str:
 def _card(text: str, scenario: Scenario | None, who: access.Who) -> dict[str, Any] | None:
     """The scenario's card, or None if the text is invalid and has to be fixed in the text editor."""
     try:
-        document = service.parsed(json.loads(text)).document()
+        document = service.parsed_scenario(json.loads(text)).document()
         row = Scenario(key=scenario.key if scenario else "new", document=document, owner=who.user)
         return {**shown.card(row, who), "document": document}
     except (ValueError, RecursionError, Mistake):

@@ -41,7 +41,7 @@ class Check(Api):
         N_("Validate a document. Returns it with all defaults filled in, or a validation error."),
         shapes.Checked, 400, 413, 415, body=shapes.DocumentOnly)
     def post(self, request):
-        document = service.parsed(checked(shapes.DocumentOnly, request)["document"])
+        document = service.parsed_scenario(checked(shapes.DocumentOnly, request)["document"])
         return Response({"document": document.document(), "needs": shown.missing(document, self.who),
                          "warnings": scenario_notes(document)["warnings"]})
 

@@ -247,6 +247,7 @@ class RunShape(s.Serializer):
     kept = s.BooleanField(help_text=N_("Whether this item is exempt from automatic deletion."))
     mine = s.BooleanField()
     can_act = s.BooleanField()
+    recorded = s.BooleanField(help_text=N_("Whether the run replays an unverified recording of a program. It cannot be varied."))
     created = s.CharField()
     url = s.CharField(help_text=N_("URL of the stage."))
 

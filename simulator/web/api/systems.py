@@ -39,7 +39,6 @@ class ConfigSchema(Api):
 
 def known(key: str) -> dict:
     """The SYSTEM called `key`; Http404 otherwise."""
-    for system in shown.systems():
-        if system["key"] == key:
-            return system
+    if system := shown.system(key):
+        return system
     raise Http404(f"no system {key}")

@@ -89,6 +89,7 @@ urlpatterns = [
     path("course/answers/", course.Answers.as_view()),
     path("course/scenarios/", course.Stories.as_view()),
     path("classes/<uuid:id>/progress.csv", course.ClassCSV.as_view(), name="api-class-csv"),
+    path("classes/<uuid:id>/programs.csv", course.ProgramsCSV.as_view(), name="api-class-programs-csv"),
     path("recordings/", recordings.Recordings.as_view()),
     path("recordings/preview/", recordings.Preview.as_view()),
     path("recordings/architecture/", recordings.Architecture.as_view()),

@@ -1,6 +1,7 @@
-"""REST endpoints for a learner's progress, and for a class's progress as CSV."""
+"""REST endpoints for a learner's progress, and for a class's progress and submitted runs as CSV."""
 
 import csv
+from collections.abc import Iterable
 from uuid import UUID
 
 from django.http import HttpResponse
@@ -13,6 +14,7 @@ from rest_framework.response import Response
 from simulator.runs.course import service
 from simulator.web.api.base import Api, checked
 from simulator.web.api.schema import operation
+from simulator.web.course import program_table
 from simulator.web.course.class_pages import find_class
 from simulator.web.course.class_table import csv_rows
 from simulator.web.spreadsheet import cell
@@ -85,9 +87,21 @@ class ClassCSV(Api):
 
     @operation(N_("The progress of a class, with one row per learner. Teacher only."), OpenApiTypes.STR, media="text/csv")
     def get(self, request: Request, id: UUID) -> HttpResponse:
-        progress = service.class_progress(find_class(id, self.who), self.who)
-        response = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={  # without the BOM, Excel misreads UTF-8
-            "Content-Disposition": f'attachment; filename="distviz-class-{id}.csv"', "Cache-Control": "no-store"})
-        # Unquoted, "a;=1" would become a formula in locales where Excel splits lines at semicolons.
-        csv.writer(response, quoting=csv.QUOTE_NONNUMERIC).writerows(map(cell, row) for row in csv_rows(progress))
-        return response
+        return _csv(f"distviz-class-{id}.csv", csv_rows(service.class_progress(find_class(id, self.who), self.who)))
+
+
+class ProgramsCSV(Api):
+    """The program runs submitted to a class, as CSV."""
+
+    @operation(N_("The unverified program runs submitted to a class, with one row each. Teacher only."), OpenApiTypes.STR, media="text/csv")
+    def get(self, request: Request, id: UUID) -> HttpResponse:
+        submitted = service.program_submissions(find_class(id, self.who), self.who)
+        return _csv(f"distviz-class-{id}-programs.csv", program_table.csv_rows(submitted, request.build_absolute_uri("/").rstrip("/")))
+
+
+def _csv(filename: str, rows: Iterable[list[str | int]]) -> HttpResponse:
+    response = HttpResponse("\ufeff", content_type="text/csv; charset=utf-8", headers={  # without the BOM, Excel misreads UTF-8
+        "Content-Disposition": f'attachment; filename="{filename}"', "Cache-Control": "no-store"})
+    # Unquoted, "a;=1" would become a formula in locales where Excel splits lines at semicolons.
+    csv.writer(response, quoting=csv.QUOTE_NONNUMERIC).writerows(map(cell, row) for row in rows)
+    return response

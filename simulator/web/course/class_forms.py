@@ -50,3 +50,9 @@ class RemovalForm(forms.Form):
     """The membership to remove."""
 
     learner = forms.IntegerField(min_value=1, max_value=2**63 - 1)
+
+
+class RunForm(forms.Form):
+    """The run to submit or to withdraw."""
+
+    run = forms.UUIDField()

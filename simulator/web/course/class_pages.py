@@ -4,8 +4,9 @@ list.html   GET /classes/                       `taught`: the user's classes wit
 form.html   GET, POST /classes/new/ and /classes/<uuid>/edit/, with ?course=<id>, or empty for the site's course
     form, existing, course, courses, course_editor (a URL or ""). A link to another course carries the form's fields in its query.
 class.html  GET /classes/<uuid>/                the invitation and a learner's own progress; for the teacher also the table
-    course_class, teacher (a name or ""), membership, current (whether the user follows this class's course), chapters, table | null
-    POST to join/ (name), leave/, remove/ (learner) and delete/
+    course_class, teacher (a name or ""), membership, current (whether the user follows this class's course), chapters, table | null,
+    programs | null (the teacher's) and own_programs | null (a member's): see program_table.py
+    POST to join/ (name), leave/, remove/ (learner), submit-run/ (run), withdraw-run/ (run) and delete/
 """
 
 from uuid import UUID
@@ -23,8 +24,8 @@ from simulator.runs.access import Who
 from simulator.runs.course import content, service
 from simulator.runs.models import Course, CourseClass
 from simulator.web import lookup
-from simulator.web.course import class_table
-from simulator.web.course.class_forms import ClassForm, JoinForm, RemovalForm
+from simulator.web.course import class_table, program_table
+from simulator.web.course.class_forms import ClassForm, JoinForm, RemovalForm, RunForm
 from simulator.web.page import page
 from simulator.web.pages import data_of
 from simulator.web.sharing.reach import on_loopback
@@ -86,6 +87,8 @@ def course_class(request: HttpRequest, id: UUID) -> HttpResponse:
         "course_class": row, "teacher": (row.owner.get_full_name() or row.owner.get_username()) if row.owner else "",
         "membership": membership, "current": bool(joined) and membership is joined[0], "chapters": _assigned_chapters(row, who),
         "table": class_table.table(service.class_progress(row, who)) if teaches else None,
+        "programs": program_table.for_teacher(service.program_submissions(row, who)) if teaches else None,
+        "own_programs": program_table.for_learner(row, who) if membership else None,
         "address": request.build_absolute_uri(request.path), "loopback": on_loopback(request), "page_data": data_of(request),
     })
 
@@ -125,12 +128,42 @@ def remove(request: HttpRequest, id: UUID) -> HttpResponse:
 
 
 @page("POST")
+def submit_run(request: HttpRequest, id: UUID) -> HttpResponse:
+    """Submit the recorded run of a program."""
+    who = remembered(request)
+    row = find_class(id, who)
+    try:
+        service.submit_program_run(row, _run_in(request), who)
+        messages.success(request, _("The run has been submitted."))
+    except Mistake as error:
+        messages.error(request, error.say(_))
+    return redirect("class", id=id)
+
+
+@page("POST")
+def withdraw_run(request: HttpRequest, id: UUID) -> HttpResponse:
+    """Withdraw a submitted run."""
+    who = remembered(request)
+    service.withdraw_program_run(find_class(id, who), _run_in(request), who)
+    messages.success(request, _("The submission has been withdrawn."))
+    return redirect("class", id=id)
+
+
+@page("POST")
 def delete(request: HttpRequest, id: UUID) -> HttpResponse:
     """Delete a class."""
     who = remembered(request)
     service.delete_class(find_class(id, who), who)
     messages.success(request, _("The class has been deleted."))
     return redirect("classes")
+
+
+def _run_in(request: HttpRequest) -> UUID:
+    form = RunForm(request.POST)
+    if not form.is_valid():
+        raise Mistake("run", _("Select a finished run of a program that you have imported."))
+    key: UUID = form.cleaned_data["run"]
+    return key
 
 
 def _chosen_course(request: HttpRequest, existing: CourseClass | None) -> Course | None:

@@ -3,6 +3,7 @@
 from simulator.runs import service
 from simulator.runs.access import Who, can_see
 from simulator.runs.models import Run
+from simulator.runs.program_runs.storage import is_recorded
 from simulator.web.sheet import resolved
 from simulator.web.shown import language
 
@@ -42,12 +43,12 @@ def _first_choice(document: dict, system: dict) -> list[dict]:
 
 
 def trial(run: Run, system: dict, who: Who) -> dict | None:
-    """What the stage of a Run begins a Comparison with, for `who`; None where that would reveal the bug of a challenge.
+    """What the stage of a Run begins a Comparison with, for `who`; None where that would reveal the bug of a challenge, and for a recorded program.
 
     scenario: the key of the one that it ran as it is, else None; document: what it ran; lanes: as `proposed` gives them;
     suggested: whether the scenario itself names them, its best choice last.
     """
-    if service.hides_bug(run, who):
+    if service.hides_bug(run, who) or is_recorded(run):
         return None
     document = run.document
     known = run.scenario is not None and can_see(who, run.scenario)

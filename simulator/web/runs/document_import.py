@@ -1,12 +1,13 @@
 """Reads an exported run from a file. Memory use is proportional to its recordings' size as arrays, not as Python objects.
 
-The long parts of a document are the columns of its recordings, and `series`, which an import ignores. They are cut out of the text and
-replaced by markers; the JSON parser reads the rest.
+The long parts of a document are the columns of its recordings, the data of a program's recording, and `series`, which an import ignores.
+They are cut out of the text and replaced by markers; the JSON parser reads the rest.
 """
 
 import mmap
 import re
 import secrets
+from base64 import b64encode
 from collections.abc import Iterator
 from pathlib import Path
 from uuid import UUID
@@ -17,7 +18,8 @@ from django.utils.translation import gettext_noop as N_
 from numpy.typing import NDArray
 
 from simulator.runs import Mistake, Phrase, service
-from simulator.runs.access import Who
+from simulator.runs.access import BUDGETS, Who
+from simulator.runs.program_runs.importing import too_large
 from simulator.web.api.parsers import parse
 
 REST_BYTES = 32 * 1024 * 1024
@@ -28,24 +30,26 @@ CHUNK_BYTES = 256 * 1024
 
 COLUMNS = ("arrival_ns", "demand_ns", "asked", "endpoint", "hashed")
 LONG_PART = re.compile(
-    rb'[{,]\s*+"(?:(?:%b)"\s*+:\s*+(\[[0-9,\s]*+\])|series"\s*+:\s*+(\[(?:\s*+\{[^{}]*+\}\s*+,?)*+\s*+\]))' % "|".join(COLUMNS).encode())
+    rb'[{,]\s*+"(?:(?:%b)"\s*+:\s*+(\[[0-9,\s]*+\])|series"\s*+:\s*+(\[(?:\s*+\{[^{}]*+\}\s*+,?)*+\s*+\])'
+    rb'|data"\s*+:\s*+("%b[A-Za-z0-9+/=]*+"))' % ("|".join(COLUMNS).encode(), b64encode(b"distviz-program/1\n")))
 """A quote inside a JSON string has a backslash before it, so this matches keys only."""
 
 Column = NDArray[np.int64]
+Part = Column | str | None
 
 
 def import_file(path: str, who: Who) -> UUID:
     """Start a run from the document in the file, and return its id."""
-    return UUID(str(service.import_document(read(Path(path)), who).pk))
+    return UUID(str(service.import_document(read(Path(path), who.budget.upload_bytes), who).pk))
 
 
-def read(path: Path) -> dict[str, object]:
-    """The document, with long columns as arrays and without a long series."""
+def read(path: Path, program_bytes: int = BUDGETS["staff"].upload_bytes) -> dict[str, object]:
+    """The document, with long columns as arrays and without a long series. `program_bytes` limits the recordings of programs."""
     with path.open("rb") as file:
-        rest, parts = b"", dict[str, Column | None]()
+        rest, parts = b"", dict[str, Part]()
         if path.stat().st_size:
             with mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as text:
-                rest, parts = _without_long_parts(text)
+                rest, parts = _without_long_parts(text, program_bytes)
     document = parse(rest, values_at_most=None)
     if not isinstance(document, dict):
         raise Mistake("", N_("The body must be a JSON object."))
@@ -53,18 +57,21 @@ def read(path: Path) -> dict[str, object]:
     return document
 
 
-def _without_long_parts(text: mmap.mmap) -> tuple[bytes, dict[str, Column | None]]:
+def _without_long_parts(text: mmap.mmap, program_bytes: int) -> tuple[bytes, dict[str, Part]]:
     """The text with a marker for each long part, and the parts by their markers."""
-    rest, parts, done = bytearray(), dict[str, Column | None](), 0
+    rest, parts, done, recorded = bytearray(), dict[str, Part](), 0, 0
     while found := LONG_PART.search(text, done):
-        (start, end), is_column = found.span(found.lastindex or 0), found.lastindex == 1
+        (start, end), is_column, is_program = found.span(found.lastindex or 0), found.lastindex == 1, found.lastindex == 3
         del found  # a match keeps the file mapped
+        recorded += (end - start) * is_program
+        if recorded * 3 // 4 > program_bytes:
+            raise too_large(program_bytes)
         column = _column(text, start + 1, end - 1) if is_column and end - start > LONG_BYTES else None
         if end - start <= LONG_BYTES or (is_column and column is None):
             _append(rest, text, done, end)
         else:
             marker = secrets.token_hex(16)
-            parts[marker] = column
+            parts[marker] = text[start + 1:end - 1].decode() if is_program else column
             _append(rest, text, done, start)
             rest += f'"{marker}"'.encode()
             text.madvise(mmap.MADV_DONTNEED)
@@ -96,13 +103,13 @@ def _chunks(text: mmap.mmap, start: int, end: int) -> Iterator[bytes]:
     yield text[start:end]
 
 
-def _restore(document: dict[str, object], parts: dict[str, Column | None]) -> None:
+def _restore(document: dict[str, object], parts: dict[str, Part]) -> None:
     """Put the columns in place of their markers."""
     series, recordings = document.get("series"), document.get("recordings")
     if isinstance(series, str) and series in parts:
         del document["series"], parts[series]
     for recording in recordings.values() if isinstance(recordings, dict) else ():
-        for name in COLUMNS if isinstance(recording, dict) else ():
+        for name in (*COLUMNS, "data") if isinstance(recording, dict) else ():
             if isinstance(recording.get(name), str) and recording[name] in parts:
                 recording[name] = parts.pop(recording[name])
     if parts:

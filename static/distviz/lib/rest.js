@@ -27,6 +27,15 @@ export async function ask(method, url, body, { signal, key } = {}) {
   return understood(answer.status, await answer.text());
 }
 
+/** Like `ask`, but posts a JSON file without reading it. */
+export async function askWithFile(url, file) {
+  const headers = { Accept: "application/json", "Content-Type": "application/json", "X-CSRFToken": csrf() };
+  const answer = await fetch(url, { method: "POST", headers, credentials: "same-origin", body: file }).catch(() => {
+    throw unreachable();
+  });
+  return understood(answer.status, await answer.text());
+}
+
 const last = { body: "", key: "" };
 
 /** The key under which `body` is asked for: the same one again where nothing else was asked for since, so that what was made is not

@@ -4,6 +4,7 @@ import { t } from "../lib/text.js";
 import { moment, span } from "../lib/format.js";
 import { ask, askSure } from "../lib/rest.js";
 import { ago } from "../controls/relative_time.js";
+import { offerImport } from "./run_import.js";
 
 const UNFINISHED = ["queued", "running"];
 const POLL_MS = 1000;
@@ -136,6 +137,7 @@ async function show(select) {
 }
 
 export function start(root, data) {
+  offerImport(root.querySelector("[data-import]"), say);
   const table = root.querySelector("table");
   if (!table) return; // nothing has been run yet
   fillNumbers(table);
