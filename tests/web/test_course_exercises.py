@@ -69,6 +69,7 @@ def test_a_class_completes_the_chapter_without_a_challenge(person, client_of):
     teacher, learner = client_of(person("teacher")), client_of(person("learner"))
     link = teacher.post("/classes/new/", {"title": "Spring", f"assign-{CHAPTER}": "on"}).url
     learner.post(f"{link}join/")
+    assert f'href="{link}#own-programs"' in learner.get("/learn/build-echo/").content.decode()
     for key, exercise in exercises().items():
         assert "chapter complete" not in learner.get(link).content.decode()
         answer(learner, key, exercise.page.question.answer)
