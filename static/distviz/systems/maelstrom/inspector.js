@@ -35,13 +35,13 @@ export function Body({ desk, selection, t_ns, version }) {
   return html`<${Why} desk=${desk} />${frame && html`<${Page} ...${{ desk, lane, frame, node, selection, version }} />`}`;
 }
 
-/** The whole result of reading a set, below an operation. */
+/** The whole result of a read or poll, unless the table above has it already. */
 export function OperationDetails({ desk, store, request, until_ns }) {
   const operation = store.segment(store.numberAt(until_ns - 1))?.tables.operations.find(({ id }) => id === request);
-  if (!operation?.resultText || operation.completed_ns > desk.readout.value || operation.resultText() === operation.resultText(Infinity)) {
-    return null;
-  }
-  return html`<section><h3>${t("Elements")}</h3><pre class="program-text">${operation.resultText(Infinity)}</pre></section>`;
+  const text = operation?.resultText?.(Infinity);
+  if (!text || (operation.completed_ns <= desk.readout.value && operation.resultText() === text)) return null;
+  return html`<section><h3>${t("Result at {time}", { time: moment(operation.completed_ns, desk.duration_ns) })}</h3>
+    <pre class="program-text">${text}</pre></section>`;
 }
 
 function Overview({ desk, lane: { run }, frame }) {

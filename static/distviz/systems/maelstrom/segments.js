@@ -9,6 +9,7 @@ export const PLACES = 65536;
 
 const SET_WORKLOADS = ["broadcast", "g-set"];
 const RANGES_IN_A_LINE = 8;
+const RANGE_LENGTH = 14;
 
 /** Changes `segment` in place. A run numbers its message kinds as they appear, and has one for each combination of type and fields. They
  *  become one kind for each type, which is added to `kinds`, so the numbers hold for all runs on the stage.
@@ -28,6 +29,7 @@ export function adaptSegment(segment, kinds, { workload, nodes }, checks = []) {
   for (const operation of tables.operations) {
     operation.server = nodes[homeOf({ id: operation.client, role: CLIENT }, nodes.length)];
     if (SET_WORKLOADS.includes(workload) && Array.isArray(operation.result)) operation.resultText = readText;
+    if (workload === "kafka" && operation.result && typeof operation.result === "object") operation.resultText = resultJson;
   }
 }
 
@@ -50,4 +52,10 @@ function kindNumber(kinds, title) {
 /** `this` is an operation. A history can have thousands of large reads, so the text is made only for those that are shown. */
 function readText(maxRanges = RANGES_IN_A_LINE) {
   return setText(this.result, maxRanges);
+}
+
+/** Like `readText`, and about as long. */
+function resultJson(maxRanges = RANGES_IN_A_LINE) {
+  const text = jsonLine(this.result);
+  return text.length > maxRanges * RANGE_LENGTH ? `${text.slice(0, maxRanges * RANGE_LENGTH)}…` : text;
 }
