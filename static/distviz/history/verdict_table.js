@@ -84,7 +84,8 @@ function Marked({ marked, operations, choose, duration, close }) {
 /** One operation in words: who asked for what, when, and what came back. */
 function lineOf(operation, duration) {
   const { client, f, outcome, result, invoked_ns } = operation;
-  const answer = outcome !== "ok" ? outcomeWords(outcome) : ANSWERED.includes(f) ? t("returned {value}", { value: operation.resultText?.() ?? JSON.stringify(result) }) : outcomeWords(outcome);
+  const hasResult = ANSWERED.includes(f) || (operation.server && result !== null && f !== "txn");
+  const answer = outcome !== "ok" ? outcomeWords(outcome) : hasResult ? t("returned {value}", { value: operation.resultText?.() ?? JSON.stringify(result) }) : outcomeWords(outcome);
   const who = /^\d+$/.test(client) ? t("process {number}", { number: client }) : operation.server ? `${client}@${operation.server}` : client;
   return t("{client}: {operation}, {answer}, invoked at {time}", { client: who, operation: operationWords(operation), answer, time: moment(invoked_ns, duration) });
 }

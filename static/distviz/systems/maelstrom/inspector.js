@@ -32,7 +32,10 @@ export function Body({ desk, selection, t_ns, version }) {
   const node = !(selection?.nodes?.length > 1) && frame?.nodes[frame.index.get(selection?.node)];
   const Page = !selection ? Overview : selection.message !== undefined ? Message : node ? (node.role === CLIENT ? Client : Node) : null;
   if (!Page || desk.lanes.value.length > 1) return html`<${ActorBody} ...${{ desk, selection, t_ns, version }} />`;
-  return html`<${Why} desk=${desk} />${frame && html`<${Page} ...${{ desk, lane, frame, node, selection, version }} />`}`;
+  const isInferred = desk.why.value && !lane.run.config.deterministic;
+  return html`<${Why} desk=${desk} />
+    ${isInferred && html`<p class="quiet-text small">${t("The causes of messages other than replies are inferred.")}</p>`}
+    ${frame && html`<${Page} ...${{ desk, lane, frame, node, selection, version }} />`}`;
 }
 
 /** The whole result of a read or poll, unless the table above has it already. */

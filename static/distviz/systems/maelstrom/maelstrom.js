@@ -9,7 +9,7 @@ import { refinements } from "../../trace/cluster.js";
 import { SERVICE, SETUP_CLIENT, homeOf, impairmentText, partitionText, serverIds } from "./cluster.js";
 import { Body, OperationDetails } from "./inspector.js";
 import { adaptSegment, talkingPairs } from "./segments.js";
-import { outsideLoad, statusLine } from "./status.js";
+import { outsideLoad, statusLine, throughputMeasure } from "./status.js";
 
 export { Picture } from "./picture.js";
 
@@ -29,6 +29,7 @@ export function adapt(kernel) {
       this.desk = desk;
     },
     standing: statusLine,
+    keyMeasure: (store, system) => (store.config.network.latency_ms ? kernel.keyMeasure(store, system) : throughputMeasure()),
     Verdict: results.component("Verdict"),
     Outcome: results.component("Outcome"),
     panels: { Trail: TestTrail },

@@ -45,6 +45,14 @@ export function outsideLoad(store, t_ns) {
   return t_ns < Math.min(limit_ns, end_ns) ? "" : t("The load has ended. Faults can be injected only while the clients send requests.");
 }
 
+/** The timeline's metric for a network without latency, in which no message is ever in flight. See `keyMeasure` in stage/adapters.js. */
+export function throughputMeasure() {
+  return {
+    name: "ok", title: t("Successful operations"), say: (rate) => (rate === null ? "–" : t("{rate}/s", { rate: number(rate) })),
+    read: ({ t_ns }, store) => recentOutcomes(store, t_ns, WINDOW_NS).filter((outcome) => outcome === "ok").length,
+  };
+}
+
 /** Opens the history with the counterexample of `check`. */
 export function showCounterexample(desk, check) {
   requestedCheck.value = check;
@@ -102,21 +110,26 @@ function progressText(phase, store, { t_ns, open }) {
 
 /** Counts the operations that ended in the `window_ns` up to `t_ns`. Failures are no alarm: a failed compare-and-set is a valid reply. */
 function recentOperations(store, t_ns, window_ns) {
+  const outcomes = recentOutcomes(store, t_ns, window_ns);
+  if (!outcomes.length) {
+    return window_ns < WINDOW_NS ? t("no operation has completed yet")
+      : t("no operation completed in the last {time}", { time: span(window_ns) });
+  }
+  const ok = outcomes.filter((outcome) => outcome === "ok").length;
+  const values = { count: number(ok), all: number(outcomes.length), time: span(window_ns) };
+  return ok === outcomes.length
+    ? tn("{count} operation succeeded in the last {time}", "{count} operations succeeded in the last {time}", ok, values)
+    : t("{count} of {all} operations succeeded in the last {time}", values);
+}
+
+function recentOutcomes(store, t_ns, window_ns) {
   const outcomes = new Map();
   for (let index = store.numberAt(t_ns - window_ns - 1); index <= store.numberAt(t_ns); index += 1) {
     for (const { id, outcome, completed_ns } of store.segment(index)?.tables.operations ?? []) {
       if (outcome && completed_ns >= t_ns - window_ns && completed_ns <= t_ns) outcomes.set(id, outcome);
     }
   }
-  if (!outcomes.size) {
-    return window_ns < WINDOW_NS ? t("no operation has completed yet")
-      : t("no operation completed in the last {time}", { time: span(window_ns) });
-  }
-  const ok = [...outcomes.values()].filter((outcome) => outcome === "ok").length;
-  const values = { count: number(ok), all: number(outcomes.size), time: span(window_ns) };
-  return ok === outcomes.size
-    ? tn("{count} operation succeeded in the last {time}", "{count} operations succeeded in the last {time}", ok, values)
-    : t("{count} of {all} operations succeeded in the last {time}", values);
+  return [...outcomes.values()];
 }
 
 /** [{text, remedy}] */
