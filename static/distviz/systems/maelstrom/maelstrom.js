@@ -38,7 +38,9 @@ export function adapt(kernel) {
       .map((kind) => ({ ...kind, title: { note: t("Standard error"), change: t("Reported state") }[kind.key] ?? kind.title })),
     hands() {
       const usual = kernel.hands();
-      return this.desk?.system.recorded ? { ...usual, hands: [usual.hands[0], recordedReason()], uncut: recordedReason() } : usual;
+      if (!this.desk?.system.recorded) return usual;
+      const reason = recordedReason();
+      return { ...usual, hands: [usual.hands[0], reason], uncut: reason, none: reason, palette: t("Find a command") };
     },
     nodes: (desk) => shownNodes(desk.frame()?.nodes ?? [], desk.lanes.peek()[0].store).map(({ id }) => id)
       .filter((id) => id !== SETUP_CLIENT),
@@ -101,8 +103,13 @@ function arrangeLanes(lanes, store) {
   return shown.sort((a, b) => rank(a) - rank(b) || a.index - b.index);
 }
 
-/** Faults apply to the program's nodes and the links between them, not to clients or services. */
+/** Faults apply to the program's nodes and the links between them, not to clients or services. A recording has a single
+ *  disabled entry, which says why. */
 function offers(kernel, desk, target) {
+  if (desk.system.recorded) {
+    const spec = { ...desk.system.actions[0], shortcut: "", role: "" };
+    return [{ spec, target: target.node ?? target.link ?? "", states: [], title: t("Inject a fault…") }];
+  }
   const ids = desk.lanes.peek()[0].run.config.nodes;
   const { node, nodes = node === undefined ? [] : [node], link } = target;
   if (link !== undefined && !link.split("->").every((id) => ids.includes(id))) return [];

@@ -16,12 +16,13 @@ const RANGE_LENGTH = 14;
  *  `checks`: those of the summary, which have the translations of violations. */
 export function adaptSegment(segment, kinds, { workload, nodes }, checks = []) {
   const { tables, meta } = segment;
-  const numbers = (meta.kinds ?? []).map(({ title }) => kindNumber(kinds, title));
+  const numbers = [];
   const { kind, src, dst } = tables.messages;
   segment.pairs = new Set();
   for (let row = 0; row < kind.length; row += 1) {
-    const { fields } = meta.kinds[kind[row]];
+    const { title, fields } = meta.kinds[kind[row]];
     if (tables.bodies?.[row]) tables.bodies[row] = [Object.fromEntries(tables.bodies[row].map((value, place) => [fields[place], value]))];
+    numbers[kind[row]] ??= kindNumber(kinds, title);
     kind[row] = numbers[kind[row]];
     if (src[row] !== dst[row]) segment.pairs.add(Math.min(src[row], dst[row]) * PLACES + Math.max(src[row], dst[row]));
   }
