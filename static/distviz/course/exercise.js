@@ -43,7 +43,7 @@ function withStorage(use) {
 async function copyCommand(command) {
   const code = command.querySelector("code");
   const done = await copied(code.textContent);
-  if (!done) getSelection().selectAllChildren(code);
+  if (!done) document.getSelection().selectAllChildren(code);
   for (const status of document.querySelectorAll(".command-status")) status.textContent = "";
   command.querySelector(".command-status").textContent = done ? t("Copied.") : t("The browser blocked clipboard access. Copy the selected text.");
 }
