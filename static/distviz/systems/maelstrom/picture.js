@@ -61,7 +61,7 @@ export class Picture extends Cards {
     super.drawTimers(context, shown, new Map(own), now_ns);
   }
 
-  reachOf(box, place) {
+  reachOf(_box, place) {
     return this.nodes[place].role === CLIENT ? 0.9 : 3;
   }
 
