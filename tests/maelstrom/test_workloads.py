@@ -43,7 +43,6 @@ BUGS = [
     ("txn-list-append", "unreplicated", "incompatible-order"),
     ("txn-list-append", "aborts but applies", "G1a"),
     ("txn-rw-register", "asynchronous", "lost-update"),
-    ("txn-rw-register", "zero", "must read as null, not 0"),
 ]
 ODD = [None, True, False, 0, -1, 1.0, 2.5, "1", "", "{x}" * 2000, 10**40, -10**400, [], {}, [[]], [1, "1", 1.0, None, [1], {"1": 1}],
        {"9": None}, {"k" * 5000: [[0, {"a": "b" * 5000}]]}, {"9": [[10**30, 1], [-5, 1.0]]}, [["r", 9]], list(range(-3, 3000))]
@@ -73,6 +72,12 @@ def test_a_planted_bug_is_caught_with_a_small_counterexample(name, bug, words):
     checked = load.check(drive(load, MODELS[name](bug), 500))
     assert words in complaint(checked)
     assert all(len(verdict.conflict) <= 4 for verdict in checked.verdicts if verdict.verdict == "no")
+
+
+def test_zero_for_an_unwritten_register_is_accepted_with_a_remark():
+    load = workload("txn-rw-register")
+    (verdict,) = load.check(drive(load, MODELS["txn-rw-register"]("zero"), 200)).verdicts
+    assert verdict.verdict == "yes" and "taken as null" in verdict.template
 
 
 def mutated(value, rng):

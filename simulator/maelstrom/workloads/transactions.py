@@ -109,10 +109,28 @@ class ListAppend(Transactions):
 
 
 class RwRegister(Transactions):
-    """Each key holds the last value written to it."""
+    """Each key holds the last value written to it.
+
+    No client writes 0, so a read of 0 is taken as one of the initial state. Many programs return their language's zero value for null.
+    """
 
     invariant = INVARIANTS["txn-rw-register"]
     write = "w"
+    _has_read_zero = False
+
+    def check(self, history: Sequence[Record]) -> Checked:
+        """See Workload."""
+        checked = super().check(history)
+        if not self._has_read_zero:
+            return checked
+        note = N_("{sentence} Reads of 0 were taken as null, which is what a key without a write should return.")
+        return replace(checked, verdicts=[extended(verdict, note) for verdict in checked.verdicts])
+
+    def _execute(self, client: int, txn: list[list[Json]]) -> Steps:
+        completed = cast("list[list[Json]]", (yield from super()._execute(client, txn)))
+        is_zero = [type(value) is int and value == 0 for _f, _key, value in completed]
+        self._has_read_zero |= any(is_zero)
+        return [[*step[:2], None] if zero else step for step, zero in zip(completed, is_zero, strict=True)]
 
     def _violation_of_all_levels(self, history: History, result: CheckResult) -> Verdict | None:
         return write_cycle(history)
@@ -132,10 +150,7 @@ def _named(verdict: Verdict) -> Verdict:
         return verdict
     values = {field: excerpt(value) if isinstance(value, str) and len(value) > MAX_TEXT else value
               for field, value in verdict.values.items()}
-    named = extended(replace(verdict, values=values), N_("Anomaly {name}: {sentence}"), name=name)
-    if name == "thin-air-read" and values["value"] == "0":
-        return extended(named, N_("{sentence} A key that was never written must read as null, not 0."))
-    return named
+    return extended(replace(verdict, values=values), N_("Anomaly {name}: {sentence}"), name=name)
 
 
 def _notation(record: Record) -> str:
