@@ -28,7 +28,7 @@ ZLIB_LEVEL = 4
 """The server's level 9 takes several times as long for a slightly smaller file."""
 MAX_EXPLAINED_EVENTS = 50_000
 """Explanations need another simulation, so a longer run gets them only if it has a violation."""
-MAX_PROGRAM_EVENTS = {False: 20_000, True: 150_000}
+MAX_PROGRAM_EVENTS = {False: 20_000, True: 60_000}
 """The same for a recorded program, by whether it has a violation. Every test writes this file, wanted or not."""
 
 urlpatterns = [
