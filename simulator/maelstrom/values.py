@@ -64,7 +64,7 @@ def frozen(value: Json) -> object:
             return tuple(value)
         return tuple(map(frozen, value))
     if isinstance(value, dict):
-        return {key: frozen(item) for key, item in value.items()}
+        return {key + "_" * (key == "__proto__"): frozen(item) for key, item in value.items()}  # the browser's decoder rejects that key
     return _scalar(value)
 
 

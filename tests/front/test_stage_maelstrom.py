@@ -28,7 +28,7 @@ NO_GOSSIP = f"""
     if kind == "broadcast":
         seen.append(body["message"])
         print({MARKUP!r}, body["message"], file=sys.stderr)
-        print("@state", json.dumps({{"from": len(seen)}}), file=sys.stderr, flush=True)
+        print("@state", json.dumps({{"from": {{"__proto__": len(seen)}}}}), file=sys.stderr, flush=True)
     reply(**({{"messages": seen}} if kind == "read" else {{}}))
 """
 IMPORT = "const load = (name) => import(`/static/distviz/systems/maelstrom/${name}.js`);"
