@@ -13,11 +13,11 @@ pytestmark = pytest.mark.proof
 
 
 def test_action_branches_a_deterministic_test_and_undo_returns(browser, tmp_path):
-    words = ("test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--deterministic", "--no-store", "--bin", str(program(tmp_path)))
+    words = ("test", "-w", "echo", "--node-count=1", "--time-limit=1", "--deterministic", "--no-store", "--bin", str(program(tmp_path)))
     with opened(tmp_path, *words) as command, browser.new_context(reduced_motion="reduce") as context:
         page, errors = context.new_page(), []
         page.set_default_timeout(PATIENCE_MS)
-        page.on("pageerror", lambda error: errors.append(error))
+        page.on("pageerror", lambda error: errors.append(error.message))
         page.on("console", lambda message: errors.append(message.text))
         page.goto(f"{command.url}#t=0.5")
         page.get_by_role("button", name="Inject a fault…").wait_for()
