@@ -103,7 +103,8 @@ class _Handler(BaseHTTPRequestHandler):
             return self._send(HTML, test.html().encode())
         if part == "why":
             return self._send_json(test.why(_number(parameters, "event")))
-        return self._send_json(test.page_data(view) if part == "data" else test.verdicts())
+        self._send_json(test.page_data(view) if part == "data" else test.verdicts())
+        return self.server.session.report_pages()  # the page can now build its stage
 
     def _post(self, route: str) -> None:
         number, verb = _matched(VERB, route)

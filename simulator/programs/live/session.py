@@ -41,6 +41,7 @@ class Session:
         self._tickets = count()
         self._follower: Follower | None = None
         self._pages = self._version = 0
+        self._reports_pages = False
 
     def handle(self, message: ToViewer) -> None:
         """Take in a message from the command."""
@@ -86,10 +87,17 @@ class Session:
         return response.result()
 
     def count_pages(self, change: int) -> None:
-        """A page has connected (1) or disconnected (-1). With 0, this only reports whether one is open."""
+        """A page has connected (1) or disconnected (-1)."""
         with self._sending:
             self._pages += change
-            self._channel.send(Watched(self._pages > 0))
+            if self._reports_pages:
+                self._channel.send(Watched(self._pages > 0))
+
+    def report_pages(self) -> None:
+        """From now on, tell the command whether a page is open. Its first real-time test waits for that."""
+        if not self._reports_pages:
+            self._reports_pages = True
+            self.count_pages(0)
 
     @property
     def _latest(self) -> ShownTest:

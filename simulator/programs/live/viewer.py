@@ -32,7 +32,7 @@ def main(channel_descriptor: int, listener_descriptor: int) -> None:
     channel = Channel[ToCommand, ToViewer](end)
     session = Session(channel)
     Thread(target=PageServer(listener, token, session).serve_forever, daemon=True).start()
-    Timer(0 if opened == [False] else BROWSER_S, session.count_pages, [0]).start()
+    Timer(0 if opened == [False] else BROWSER_S, session.report_pages).start()
     while not channel.closed:
         for message in channel.receive(wait=True):
             session.handle(message)
