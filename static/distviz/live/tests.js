@@ -222,7 +222,8 @@ export class LocalTests {
     const { duration_ns = lane.run.duration_ns } = test;
     const store = duration_ns === lane.store.duration_ns ? lane.store : Object.assign(lane.store.fork(Infinity), { duration_ns });
     await this.feed.fill(lane.run.id, store, test.segments);
-    this.#enter(test, [{ ...lane, store, run: { ...lane.run, duration_ns } }]);
+    const actions = test.view === "live" ? store.segments().flatMap(({ tables }) => tables.actions.filter(({ by }) => !by)) : lane.run.actions;
+    this.#enter(test, [{ ...lane, store, run: { ...lane.run, duration_ns, actions } }]);
     if (this.isLive && desk.clock.waiting && !this.following.peek()) this.goLive(); // playback has caught up
     else if (this.following.peek()) this.#keepUp();
   }
@@ -241,7 +242,7 @@ export class LocalTests {
     batch(() => {
       this.test.value = test;
       if (run.duration_ns !== desk.duration_ns) desk.setDuration(run.duration_ns);
-      if (store !== before.store) desk.lanes.value = [lane];
+      if (store !== before.store || run.actions.length !== before.run.actions.length) desk.lanes.value = [lane];
       if (run.id !== before.run.id) desk.why.value = null;
     });
     desk.findPace();
