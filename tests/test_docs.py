@@ -56,6 +56,7 @@ TEXTS = {page: page.read_text(encoding="utf-8") for page in PAGES}
 SITE, DEPLOYED = "http://127.0.0.1:8000", "https://distviz.example"
 OWN = re.compile(r"\bmy[-_]")
 """Anything a reader creates by following an example is named my_something; tests/systems/test_extensions.py creates it too."""
+WRITTEN_BY_COMMANDS = ("run.json", "results.json", "store/latest/run.json")
 
 PRELUDE = """set -eu
 curl() { command curl --fail-with-body "$@"; }
@@ -104,7 +105,7 @@ def missing_files(text: str) -> list[str]:
     whole = re.findall(r"(?<![\w./<-])(?:simulator|static|tests|distviz|templates|docs)/[\w./-]*\w", text)
     ends = re.findall(r"`([\w./-]+\.(?:py|js|ini|json))`", text)
     files = {name(file) for file in tracked()}
-    made = {f"{stem}.py" for stem in re.findall(r'name: Literal\["(\w+)"\]', text)} | {"token_ring.py"}
+    made = {f"{stem}.py" for stem in re.findall(r'name: Literal\["(\w+)"\]', text)} | {"token_ring.py", *WRITTEN_BY_COMMANDS}
     found = [path for path in whole if not (ROOT / path).exists()]
     found += [end for end in ends if not OWN.search(end) and end not in made and not any(f"/{file}".endswith(f"/{end}") for file in files)]
     return list(dict.fromkeys(found))

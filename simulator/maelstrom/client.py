@@ -14,9 +14,12 @@ from simulator.maelstrom.workloads.base import Call, MalformedReplyError, Outcom
 
 TIMEOUT = 0
 DEFINITE_ERRORS = (1, 10, 11, 12, 14, 20, 21, 22, 30)
+REPLY_FIELDS = {"echo": "echo", "generate": "id", "read": "value", "send": "offset", "poll": "msgs", "list_committed_offsets": "offsets",
+                "txn": "txn"}
 
 WRONG_TYPE = N_("{node} replied to {request} with {reply}. The reply must have the type {request}_ok, or be an error.")
 MALFORMED = N_("{node} replied to {request} with {reply}. Its field {field} must be {wanted}.")
+EXTRA_FIELD = N_("{node} replied to {request} with the extra field {field}. That is accepted here, but Maelstrom rejects it.")
 ERROR_REPLY = N_("{node} replied to {request} with {reply}.")
 NO_REPLY = N_("{node} did not reply to {request} within {seconds} s.")
 
@@ -36,6 +39,7 @@ class ClientLog:
     history: list[Record] = field(default_factory=list)
     events: dict[int, int] = field(default_factory=dict)
     causes: dict[str, Cause] = field(default_factory=dict)
+    extra_field: Cause | None = None
 
 
 class Client:
@@ -85,6 +89,7 @@ class Client:
         elif kind != f"{self._request}_ok":
             self._failed(self._cause(WRONG_TYPE, reply, True), None)
         else:
+            self._note_extra_fields(reply)
             self._continue(reply)
 
     def timeout(self, _timer: str, _about: Hashable) -> None:
@@ -100,6 +105,15 @@ class Client:
             return False
         is_constant, self._late = self._late == (answered, self._msg_id - 1), (answered, self._msg_id)
         return not is_constant
+
+    def _note_extra_fields(self, reply: Body) -> None:
+        """They do no harm here, but the program would fail under Maelstrom."""
+        allowed = ("type", "msg_id", "in_reply_to", REPLY_FIELDS.get(self._request, ""))
+        if self._request == "read" and self._node.options.workload == "broadcast":
+            allowed = (*allowed[:-1], "messages")
+        extra = next((name for name in reply if name not in allowed), None)
+        if extra is not None and self._log.extra_field is None:
+            self._log.extra_field = Cause(EXTRA_FIELD, {"node": self._server, "request": self._request, "field": excerpt(extra, 40)})
 
     def _continue(self, reply: Body | None) -> None:
         assert self._open is not None

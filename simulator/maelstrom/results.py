@@ -82,20 +82,26 @@ def _figures(facts: Facts) -> Body:
     counts = Counter[tuple[str, str]]([(record.f, record.outcome or "info") for record in history])
     by_f: Body = {f: {outcome: counts[f, outcome] for outcome in OUTCOMES} for f in sorted({record.f for record in history})}
     messages = {"all": facts.client_messages + facts.server_messages, "clients": facts.client_messages, "servers": facts.server_messages}
-    bugs = [cause for cause in facts.log.causes.values() if cause.is_bug]
-    if provenance.diagnosis and not facts.problem:
-        bugs.append(Cause(SENTENCES[provenance.diagnosis.kind], dict(provenance.diagnosis.values)))
-    if (lag := provenance.lag) and (lag.p99_ms > HIGH_LAG_MS or lag.max_ms > 10 * HIGH_LAG_MS):
-        sentence = N_("The host lagged by up to {lag} ms, so latencies are too high, and timeouts or missing messages may be its fault. "
-                      "Close other programs, or lower --rate or --node-count.")
-        bugs.append(Cause(sentence, {"lag": round(lag.max_ms)}))
     return {
         "workload": facts.config.workload, "deterministic": facts.config.deterministic, "repeatable": provenance.repeatable,
         "operations": {"count": len(history), "ok_fraction": _ok_fraction(history), "by_f": by_f},
         "net": {name: {"msg_count": count, "msgs_per_op": count / len(history) if history else None} for name, count in messages.items()},
         "host_lag_ms": {name.removesuffix("_ms"): ms for name, ms in provenance.lag._asdict().items()} if provenance.lag else None,
-        "warnings": [{"template": cause.template, "values": cause.values} for cause in bugs],
+        "warnings": [{"template": cause.template, "values": cause.values} for cause in _warnings(facts)],
     }
+
+
+def _warnings(facts: Facts) -> Iterator[Cause]:
+    yield from (cause for cause in facts.log.causes.values() if cause.is_bug)
+    diagnosis, lag = facts.provenance.diagnosis, facts.provenance.lag
+    if diagnosis and not facts.problem:
+        yield Cause(SENTENCES[diagnosis.kind], dict(diagnosis.values))
+    if facts.log.extra_field:
+        yield facts.log.extra_field
+    if lag and (lag.p99_ms > HIGH_LAG_MS or lag.max_ms > 10 * HIGH_LAG_MS):
+        sentence = N_("The host lagged by up to {lag} ms, so latencies are too high, and timeouts or missing messages may be its fault. "
+                      "Close other programs, or lower --rate or --node-count.")
+        yield Cause(sentence, {"lag": round(lag.max_ms)})
 
 
 def _ok_fraction(history: Sequence[Record]) -> float | None:

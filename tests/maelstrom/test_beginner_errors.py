@@ -81,6 +81,11 @@ def test_operations_that_never_succeed_are_explained(tmp_path, handler, words):
     assert found["checks"][0]["check"] == "progress" and words in found["checks"][0]["message"]
 
 
+def test_field_that_maelstrom_rejects_is_a_warning(tmp_path):
+    found = results(program(tmp_path, "reply(echo=body.get('echo'), note='hello')"), deterministic=True)
+    assert found["valid"] is True and ['extra field "note"' in text for text in found["warnings"]] == [True]
+
+
 def test_constant_in_reply_to_is_a_warning_but_a_duplicate_reply_is_not(tmp_path):
     constant = "send(message['src'], {'type': kind + '_ok', 'in_reply_to': 1, 'id': message['id']})"
     options = {"workload": "unique-ids", "deterministic": True, "time_limit_s": 12}

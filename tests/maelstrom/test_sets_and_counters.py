@@ -72,7 +72,7 @@ def test_every_final_read_must_be_complete_whichever_began_last():
                       (2, "read", None, None, [0], 51, 55, FINAL))
     checked = workload("g-set").check(history)
     assert checked.figures["lost"] == 0
-    assert complaint(checked) == "n0 acknowledged 0, but the last read on n1 misses it. Missing elements: 1."
+    assert complaint(checked) == "n0 acknowledged element 0, but the last read on n1 misses it. Missing elements: 1."
     assert checked.verdicts[0].conflict == (0, 1)
 
 

@@ -117,7 +117,8 @@ def _loss(timeline: Timeline, read: Operation, count: int, history: Sequence[Rec
     assert timeline.known is not None, "only a known element can be missing"
     add = timeline.add
     if add.outcome == "ok" and add.ends is not None and add.ends < read.begins:
-        proof, template = add, N_("{source} acknowledged {element}, but the last read on {node} misses it. Missing elements: {count:,}.")
+        proof = add
+        template = N_("{source} acknowledged element {element}, but the last read on {node} misses it. Missing elements: {count:,}.")
     else:
         proof = timeline.known
         template = N_("A read on {source} returned {element}, but the last read on {node} misses it. Missing elements: {count:,}.")
