@@ -8,7 +8,7 @@ from simulator.maelstrom.config import Config
 from simulator.programs.command import find_command
 from simulator.programs.replay import replay
 from simulator.programs.runner import Trial, run_test
-from simulator.programs.starter_kit import write_kit
+from simulator.scenarios.exercises.starter_kit import write_kit
 from simulator.terminal.fields import Fields
 
 PUBLISHED = (("grid", 100, 27.8, 452, 791), ("tree4", 100, 12.0, 386, 505), ("line", 0, 12.0, None, None), ("total", 0, 290.6, None, None))

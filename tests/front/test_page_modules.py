@@ -118,7 +118,7 @@ def test_no_shared_module_imports_from_a_system():
 @pytest.mark.proof
 @pytest.mark.parametrize(("tab", "module"), [
     ("spacetime", "spacetime/spacetime.js"), ("history", "history/history.js"), ("charts", "results/charts.js"),
-    ("results", "results/summary.js")])
+    ("results", "results/summary.js"), ("log", "stage/event_log.js")])
 def test_a_view_is_loaded_when_it_is_first_opened(page, site, tab, module):
     requested = []
     page.on("request", lambda request: requested.append(request.url.partition("/static/distviz/")[2]))

@@ -24,7 +24,8 @@ def exempt_files() -> list[Path]:
 
 
 def checked_files() -> list[Path]:
-    found = {file for folder in SOURCE_FOLDERS for file in (ROOT / folder).rglob("*.js") if "node_modules" not in file.parts}
+    found = {file for folder in SOURCE_FOLDERS for pattern in ("*.js", "*.mjs") for file in (ROOT / folder).rglob(pattern)
+             if "node_modules" not in file.parts}
     return sorted(file for file in found - set(exempt_files()) if not file.is_relative_to(ROOT / SETTINGS["vendored"]))
 
 

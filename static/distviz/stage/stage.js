@@ -19,7 +19,6 @@ import { Lane } from "./lane.js";
 import { LazyModule } from "../controls/lazy.js";
 import { Lesson } from "../lesson/lesson.js";
 import { LessonStrip } from "../lesson/strip.js";
-import { Log } from "./event_log.js";
 import { startLoop } from "./animation_loop.js";
 import { Menu } from "./action_menu.js";
 import { Palette } from "./command_palette.js";
@@ -41,6 +40,7 @@ const WIDE = "(min-width: 1100px)";
 const Charts = new LazyModule(() => import("../results/charts.js")).component("Charts");
 const Results = new LazyModule(() => import("../results/summary.js")).component("Results");
 const ChallengePanel = new LazyModule(() => import("../challenge/panel.js")).component("ChallengePanel");
+const Log = new LazyModule(() => import("./event_log.js")).component("Log");
 const Help = new LazyModule(() => import("./help.js")).component("Help");
 const LessonDialog = new LazyModule(() => import("../lesson/dialog.js")).component("LessonDialog");
 
@@ -245,6 +245,6 @@ function Views({ desk, acting, pictures }) {
     ${kernel.tabs().map(({ key, View }) => view(key, current === key && guarded(View, { desk, acting })))}
     ${view("charts", current === "charts" && guarded(Charts, { lanes: desk.lanes, cursor, readout: desk.readout, frames: () => desk.frames(), seek, kernel, system }))}
     ${view("results", current === "results" && guarded(Results, { lanes: desk.lanes, cursor, kernel, system, open: (row) => desk.explain(row), experiment: experimentOf(desk), readOnly: Boolean(desk.reader) }))}
-    ${view("log", current === "log" && html`<${Log} desk=${desk} />`)}
+    ${view("log", current === "log" && guarded(Log, { desk }))}
   </div>`;
 }
