@@ -300,7 +300,8 @@ def test_the_node_api_is_in_the_manual():
     node = {member for member in vars(Node) if member[0] != "_"}
     assert node - set(re.findall(r"`(\w+)[`(]", section(text, "Node"))) == set()
     set_by_actors = {"key", "build", "kernel", "cast", "cache"}
-    keywords = {field.name for field in fields(engine_systems.System)} - set_by_actors | set(ALIASES)
+    only_for_programs = {"named_nodes", "replays_program"}
+    keywords = {field.name for field in fields(engine_systems.System)} - set_by_actors - only_for_programs | set(ALIASES)
     assert set(first_column(section(text, "`@actors`"))) == keywords
 
 

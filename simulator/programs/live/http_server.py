@@ -25,6 +25,7 @@ from urllib.parse import parse_qsl
 from django.conf import settings
 from django.utils import translation
 
+from simulator.engine.words import N_
 from simulator.maelstrom.system import KEY
 from simulator.programs.live.messages import Verb
 from simulator.programs.live.session import Session
@@ -88,7 +89,7 @@ class _Handler(BaseHTTPRequestHandler):
         host, origin = self.headers.get("Host", ""), self.headers.get("Origin")
         is_own = origin == f"http://{host}" or (origin is None and self.command == "GET")
         if not (LOOPBACK.fullmatch(host) and is_own and compare_digest(token.encode(), self.server.token.encode())):
-            raise Mistake("", "Open the URL that distviz maelstrom printed.", status=403)
+            raise Mistake("", N_("Open the URL that distviz maelstrom printed."), status=403)
 
     def _get(self, route: str, parameters: Mapping[str, str]) -> None:
         if not route:
@@ -117,11 +118,11 @@ class _Handler(BaseHTTPRequestHandler):
     def _body(self) -> Mapping[str, object]:
         length = _number({"Content-Length": self.headers.get("Content-Length", "")}, "Content-Length")
         if length > MAX_BODY_BYTES:
-            raise Mistake("", f"The body must have at most {MAX_BODY_BYTES:,} bytes.", status=413)
+            raise Mistake("", Phrase(N_("The body must have at most {most:,} bytes."), most=MAX_BODY_BYTES), status=413)
         with suppress(ValueError, RecursionError):
             if isinstance(body := json.loads(self.rfile.read(length)), dict):
                 return body
-        raise Mistake("", "The body must be a JSON object.")
+        raise Mistake("", N_("The body must be a JSON object."))
 
     def _stream_events(self) -> None:
         """The connection stays open while its tab is in the background or frozen, so it shows whether the page is still open."""
@@ -154,12 +155,12 @@ class _Handler(BaseHTTPRequestHandler):
 def _matched(pattern: re.Pattern[str], route: str) -> tuple[str, ...]:
     if found := pattern.fullmatch(route):
         return found.groups()
-    raise Mistake("", "There is no such route.", status=404)
+    raise Mistake("", N_("There is no such route."), status=404)
 
 
 def _number(parameters: Mapping[str, str], name: str) -> int:
     if not re.fullmatch(r"\d{1,12}", text := parameters.get(name, ""), re.ASCII):
-        raise Mistake(name, f"{name} must be a number.")
+        raise Mistake(name, Phrase(N_("{name} must be a number."), name=name))
     return int(text)
 
 

@@ -87,7 +87,7 @@ class ShownTest:
                 if kind in MESSAGE_FAULTS and not self._began.config.deterministic:
                     raise Mistake("action", SINGLE_MESSAGE)
                 return play.act(self._scenario, {"kind": kind, "target": target, "params": params, "at_ns": int(at_ns)})
-        raise Mistake("action", "An action needs kind, target, params and at_ns.")
+        raise Mistake("action", N_("An action needs kind, target, params and at_ns."))
 
     def verdicts(self) -> JsonObject | None:
         """What the checkers say about the history."""
@@ -133,7 +133,7 @@ class ShownTest:
 
     def _live_run(self) -> Run:
         if self._live_plan is None:
-            raise Mistake("test", "A deterministic test has no live run.", status=404)
+            raise Mistake("test", N_("A deterministic test has no live run."), status=404)
         document = self._scenario.document()
         run = Run(created=EPOCH, state=State.RUNNING, document=document, seed=self._began.seed, engine_version=folder.engine_of(document),
                   duration_ns=self._expected_ns, window_ns=self._live_plan.window_ns, sample_ns=self._live_plan.sample_ns)
