@@ -19,6 +19,7 @@ REPLY_FIELDS = {"echo": "echo", "generate": "id", "read": "value", "send": "offs
 
 WRONG_TYPE = N_("{node} replied to {request} with {reply}. The reply must have the type {request}_ok, or be an error.")
 MALFORMED = N_("{node} replied to {request} with {reply}. Its field {field} must be {wanted}.")
+MISSING_FIELD = N_("{node} replied to {request} with {reply}. The field {field} is missing.")
 EXTRA_FIELD = N_("{node} replied to {request} with the extra field {field}. That is accepted here, but Maelstrom rejects it.")
 ERROR_REPLY = N_("{node} replied to {request} with {reply}.")
 NO_REPLY = N_("{node} did not reply to {request} within {seconds} s.")
@@ -34,12 +35,16 @@ class Cause(NamedTuple):
 
 @dataclass
 class ClientLog:
-    """What all clients have seen. `events`: by operation, the event that ended it. `causes`: the most telling one for each `f`."""
+    """What all clients have seen. `events`: by operation, the event that ended it. `causes`: the most telling one for each `f`.
+
+    last_fault_ns: when a fault last started or stopped.
+    """
 
     history: list[Record] = field(default_factory=list)
     events: dict[int, int] = field(default_factory=dict)
     causes: dict[str, Cause] = field(default_factory=dict)
     extra_field: Cause | None = None
+    last_fault_ns: int | None = None
 
 
 class Client:
@@ -54,6 +59,7 @@ class Client:
         self._msg_id, self._request = 0, ""
         self._stray: Body | None = None
         self._late = (0, 0)
+        self._timed_out: set[int] = set()
 
     def start(self) -> None:
         """Show which node it talks to."""
@@ -63,7 +69,7 @@ class Client:
         """Begin an operation."""
         node = self._node
         number = node.invoke(call.f, call.key, frozen(call.value))
-        record = Record(number, node.id, self._server, call.f, call.key, call.value, node.cluster.now_ns, final)
+        record = Record(number, node.id, self._server, call.f, call.key, call.value, node.cluster.now_ns, final, detail=call.detail)
         self._log.history.append(record)
         self._open = call, record
         self._continue(None)
@@ -94,15 +100,18 @@ class Client:
 
     def timeout(self, _timer: str, _about: Hashable) -> None:
         """No reply has come."""
+        self._timed_out.add(self._msg_id)
         if self._stray is None:
             self._failed(self._cause(NO_REPLY, None, seconds=f"{self._timeout_ns / 1e9:g}"), TIMEOUT)
         else:
             self._failed(self._cause(SENTENCES["bad_in_reply_to"], self._stray, True, wanted=self._msg_id), TIMEOUT)
 
     def _may_be_late(self, answered: Json) -> bool:
-        """Whether it names an earlier request. One that did so during the previous request too is a constant, not a duplicate."""
+        """Whether it answers a request that timed out, or may be a duplicate that a fault caused. A constant is neither."""
         if type(answered) is not int or not 0 < answered < self._msg_id:
             return False
+        if self._log.last_fault_ns is None:
+            return answered in self._timed_out
         is_constant, self._late = self._late == (answered, self._msg_id - 1), (answered, self._msg_id)
         return not is_constant
 
@@ -123,7 +132,8 @@ class Client:
         except StopIteration as returned:
             self._complete("ok", returned.value, None)
         except MalformedReplyError as error:
-            self._failed(self._cause(MALFORMED, reply, True, field=error.field, wanted={"template": error.wanted, "values": {}}), None)
+            template = MALFORMED if reply and error.field in reply else MISSING_FIELD
+            self._failed(self._cause(template, reply, True, field=error.field, wanted={"template": error.wanted, "values": {}}), None)
         else:
             self._msg_id, self._request, self._stray = self._msg_id + 1, str(request["type"]), None
             self._post.send(self._node, self._node.id, self._server, request | {"msg_id": self._msg_id})

@@ -99,6 +99,7 @@ class Phases:
 
     def _perform(self, action: Action, by: str) -> None:
         perform(self._cluster, _SPECS[action.kind], action, by)
+        self.log.last_fault_ns = self._cluster.now_ns
         for server in self.servers:
             server.follow_engine()
 

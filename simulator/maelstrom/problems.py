@@ -14,8 +14,12 @@ ERRORS = {
     "joined_json": N_("{node} wrote more than one JSON value on a line: {line}. End each message with a newline, and let only one "
                       "thread write at a time."),
     "bad_envelope": N_("{node} wrote a message that is not an object with the strings src and dest and a body: {line}."),
-    "unknown_dest": N_("{node} sent a message to {dest}, which is not a node, client or service: {line}. Address a reply to the src "
-                       "of its request."),
+    "unknown_dest": N_("{node} sent a message to {dest}, which is not a node, client or service: {line}. A reply goes to the src "
+                       "of its request, and the services are lin-kv, seq-kv, lww-kv and lin-tso."),
+    "not_deterministic": N_("{node} uses the deterministic extension, but this test runs in real time. Add --deterministic."),
+    "body_not_object": N_("{node} sent {dest} a message whose body is not an object: {line}. Encode the whole message as JSON once."),
+    "almost_json": N_("{node} wrote a message that is not valid JSON: {line}. Write it with a JSON library; names and strings "
+                      "need double quotes."),
     "unknown_src": N_("{node} sent a message from {src}, which is not a node, client or service: {line}. Use the node_id of the init "
                       "message as src."),
     "swapped": N_("{node} addressed a reply to itself: {line}. Swap src and dest when you reply."),
@@ -27,7 +31,7 @@ ERRORS = {
     "no_setup_reply": N_("{node} did not reply to {request} within {seconds} s. Reply with the type {request}_ok and in_reply_to."),
     "bad_setup_reply": N_("{node} replied to {request} with {reply}. The reply must have the type {request}_ok."),
     "bad_in_reply_to": N_("{node} sent a reply that answers no request: {reply}. Set in_reply_to to the request's msg_id, "
-                          "here {wanted}."),
+                          "here the integer {wanted}."),
     "unflushed": N_("{node} did not flush standard output: its replies appeared only after its input was closed. "
                     "Read one line at a time, and flush after every message."),
     "no_newline": N_("{node} did not end its message with a newline: {line}. Write a newline after every message, then flush."),
@@ -39,6 +43,8 @@ ERRORS = {
     "closed_stdout": N_("{node} closed its standard output."),
     "no_done": N_("{node} did not send done within {seconds} s of receiving {request}. A deterministic run needs a program that uses "
                   "the protocol extension, for example through an adapter."),
+    "forgot_done": N_("{node} did not send done within {seconds} s of receiving {request}. Every input needs it, also "
+                      "one that the program ignores."),
     "after_done": N_("{node} wrote a message after done: {line}. In a deterministic run, a program may write only in response to an "
                      "input."),
     "bad_timer": N_("{node} sent distviz a message that is not a valid set_timer, cancel_timer or done: {line}."),
@@ -61,6 +67,8 @@ LIMITS = {
 SENTENCES = ERRORS | LIMITS
 EXPLAINED = ("no_init_ok", "no_setup_reply")
 """Problems that a diagnosis replaces."""
+DEPEND_ON_TIMING = ("no_done", "forgot_done", "after_done", "unflushed", "no_newline", *LIMITS)
+"""A second run says nothing about the repeatability of a test that ended with one of these."""
 STDERR = "stderr"
 """An optional value of every problem: the node's last lines on standard error."""
 

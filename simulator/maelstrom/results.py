@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple, cast
 
+from simulator.engine.clock import S
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
@@ -96,12 +97,25 @@ def _warnings(facts: Facts) -> Iterator[Cause]:
     diagnosis, lag = facts.provenance.diagnosis, facts.provenance.lag
     if diagnosis and not facts.problem:
         yield Cause(SENTENCES[diagnosis.kind], dict(diagnosis.values))
+    yield from _hung_nodes(facts.log)
     if facts.log.extra_field:
         yield facts.log.extra_field
     if lag and (lag.p99_ms > HIGH_LAG_MS or lag.max_ms > 10 * HIGH_LAG_MS):
         sentence = N_("The host lagged by up to {lag} ms, so latencies are too high, and timeouts or missing messages may be its fault. "
                       "Close other programs, or lower --rate or --node-count.")
         yield Cause(sentence, {"lag": round(lag.max_ms)})
+
+
+def _hung_nodes(log: ClientLog) -> Iterator[Cause]:
+    """One warning for the nodes that once worked, but let all their later requests time out, also one that no fault explains."""
+    answered_ns = {record.node: record.completed_ns for record in log.history if record.outcome == "ok"}
+    last = {record.node: record for record in log.history}
+    hung = sorted((at_ns or 0, node) for node, at_ns in answered_ns.items() if last[node].error == TIMEOUT
+                  and (last[node].final or last[node].invoked_ns > (log.last_fault_ns or 0)))
+    if hung and not any(cause.is_bug for cause in log.causes.values()):
+        sentence = N_("{node} completed no operation after {time}, and its last request timed out without a fault. "
+                      "It may be deadlocked. Such nodes: {count}.")
+        yield Cause(sentence, {"node": hung[0][1], "time": f"{hung[0][0] / S:.2f} s", "count": len(hung)})
 
 
 def _ok_fraction(history: Sequence[Record]) -> float | None:
@@ -116,12 +130,16 @@ def _problem_check(problem: Problem, provenance: Provenance) -> Check:
 
 
 def _progress(facts: Facts) -> Check:
-    """Like Jepsen's `stats` checker: each kind of operation must succeed at least once."""
+    """Like Jepsen's `stats` checker: each kind of operation must succeed at least once. So must a final read."""
     history, title = facts.log.history, N_("Operations succeed")
     succeeded = dict.fromkeys([*facts.workload.may_never_succeed, *(record.f for record in history if record.outcome == "ok")])
     failed = next((record for record in history if record.f not in succeeded), None)
     if not history:
         return Check(PROGRESS, title, Verdict(PROGRESS, UNKNOWN, N_("The clients invoked no operation. Raise --rate or --time-limit.")))
+    finals = [record for record in history if record.final]
+    if failed is None and finals and all(record.outcome != "ok" for record in finals):
+        sentence = N_("No final read succeeded, although all faults had ended. The nodes may be deadlocked.")
+        return Check(PROGRESS, title, Verdict(PROGRESS, NO, sentence, {"node": finals[0].node}, conflict=(finals[0].id,)))
     if failed is None:
         return Check(PROGRESS, title, Verdict(PROGRESS, YES, N_("Each kind of operation succeeded at least once.")))
     cause, diagnosis = facts.log.causes[failed.f], facts.provenance.diagnosis

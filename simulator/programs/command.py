@@ -42,7 +42,7 @@ def _check(program: str, path: Path) -> None:
     if path.is_dir():
         raise ProgramError(f"--bin: {program} is a folder. Name the executable file.")
     if not os.access(path, os.X_OK):
-        raise ProgramError(f"--bin: {program} is not executable. Run chmod +x on it, or name its interpreter: --bin python3 {program}")
+        raise ProgramError(f"--bin: {program} is not executable. Compile it first, or run chmod +x on it if it is a script.")
     if path.is_file() and os.access(path, os.R_OK):
         with path.open("rb") as file:
             _check_first_line(program, file.readline(500))

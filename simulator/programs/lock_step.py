@@ -88,7 +88,8 @@ class LockStepHost(Host):
 
     def _no_done(self, process: NodeProcess, message: Message) -> Problem:
         request = excerpt(message.body.get("type") if isinstance(message.body, dict) else message.body)
-        return problem("no_done", node=process.node, request=request, seconds=f"{self.config.init_timeout_s:g}", stderr=process.log.tail)
+        kind = "no_done" if request == '"init"' else "forgot_done"
+        return problem(kind, node=process.node, request=request, seconds=f"{self.config.init_timeout_s:g}", stderr=process.log.tail)
 
 
 def _ready(process: NodeProcess) -> list[int]:

@@ -14,11 +14,12 @@ from simulator.scenarios.document import FORMAT, ScenarioDocument, parse
 
 @dataclass(frozen=True)
 class RecordedRun:
-    """tails: each node's last log lines. difference: of a second run."""
+    """tails: each node's last log lines. difference: of a second run. problem: the kind that ended it early."""
 
     recording: ProgramRecording
     tails: dict[str, str] = field(default_factory=dict)
     difference: str = ""
+    problem: str = ""
 
     @property
     def document(self) -> ScenarioDocument:

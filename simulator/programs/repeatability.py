@@ -38,4 +38,4 @@ def _described(output: Output) -> str:
         return f"{excerpt(output.body, 200)} to {output.dest}"
     if isinstance(output, Timer):
         return f"cancel_timer {output.timer}" if output.after_ns is None else f"set_timer {output.timer} for {output.after_ns / 1e6:g} ms"
-    return f"something that ended the test ({output.kind})" if isinstance(output, Problem) else ""
+    return "something that ended the test" if isinstance(output, Problem) else ""

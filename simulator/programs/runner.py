@@ -14,7 +14,7 @@ from simulator.maelstrom.client import TIMEOUT
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.outputs import Problem
 from simulator.maelstrom.phases import longest_ns, next_step_ns
-from simulator.maelstrom.problems import EXPLAINED
+from simulator.maelstrom.problems import DEPEND_ON_TIMING, EXPLAINED
 from simulator.maelstrom.recording import Header, ProgramRecording
 from simulator.maelstrom.simulation import MaelstromRun
 from simulator.maelstrom.system import SYSTEM
@@ -57,10 +57,12 @@ class Observer(Protocol):
 def run_test(trial: Trial, observer: Observer | None = None) -> RecordedRun:
     """Run the test. A deterministic one runs twice, to find out whether it is repeatable; `observer` follows the first run."""
     first, host = _run_once(trial, observer)
-    if not isinstance(host, LockStepHost):
+    if not isinstance(host, LockStepHost) or first.problem in DEPEND_ON_TIMING:
         return first
     second, other = _run_once(same_faults(first, trial.command), None)
     assert isinstance(other, LockStepHost)
+    if second.problem in DEPEND_ON_TIMING:
+        return second
     difference = first_difference((first.recording, host), (second.recording, other))
     return replace(first.with_header(repeatable=not difference), difference=difference)
 
@@ -84,8 +86,9 @@ def _run_once(trial: Trial, observer: Observer | None) -> tuple[RecordedRun, Hos
         actions=[action.document() for action in applied], entries=recorder.count, start_ns=run.phases.start_ns,
         lag=host.lag.result() if isinstance(host, RealTimeHost) else None,
         diagnosis=(diagnosis.kind, dict(diagnosis.values)) if diagnosis else None)
+    problem = run.phases.problem
     tails = {node: log.tail for node, log in zip(config.nodes, host.logs, strict=True)}
-    return RecordedRun(ProgramRecording(header, recorder.packed()), tails), host
+    return RecordedRun(ProgramRecording(header, recorder.packed()), tails, problem=problem.kind if problem else ""), host
 
 
 def _drive(run: MaelstromRun, host: RealTimeHost | LockStepHost, trial: Trial, observer: Observer | None) -> list[Action]:

@@ -53,8 +53,8 @@ class StdoutLines:
         src, dest, body = parsed.get("src"), parsed.get("dest"), parsed["body"]
         if type(src) is not str or type(dest) is not str:
             return self._problem("bad_envelope", line)
-        if dest == HOST and self._deterministic:
-            return self._control(body, line)
+        if dest == HOST:
+            return self._control(body, line) if self._deterministic else self._problem("not_deterministic", line)
         if dest not in self._roles:
             return self._problem("unknown_dest", line, dest=excerpt(dest))
         if src not in self._roles:
@@ -68,7 +68,7 @@ class StdoutLines:
         if is_long and line.count(b"[") + line.count(b"{") > MAX_NESTING and nesting(body) > MAX_NESTING:
             return self._problem("too_deep", line)
         if self._roles[dest] != SERVER:
-            return Send(src, dest, body)
+            return Send(src, dest, body) if type(body) is dict else self._problem("body_not_object", line, dest=dest)
         return Send(src, dest, shortened(body) if is_long else body, dumps({"src": src, "dest": dest, "body": body}))
 
     def _control(self, body: Json, line: bytes) -> Output | None:
@@ -94,7 +94,9 @@ def _syntax_error(line: bytes) -> str:
         return "too_deep"
     if text.startswith(b"{") and (end := _value_end(text)) and text.decode(errors="replace")[end:].lstrip().startswith("{"):
         return "joined_json"
-    return "split_json" if text == b"{" or (text.startswith(b'{"') and text.count(b"{") > text.count(b"}")) else "not_json"
+    if text == b"{" or (text.startswith(b'{"') and text.count(b"{") > text.count(b"}")):
+        return "split_json"
+    return "almost_json" if text.startswith(b"{") and b"dest" in text else "not_json"
 
 
 def _value_end(line: bytes) -> int:

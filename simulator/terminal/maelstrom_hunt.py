@@ -12,7 +12,7 @@ from simulator.scenarios.hunts.search import check_seeds, interval
 from simulator.scenarios.mistake import Mistake, counted
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.fields import Fields
-from simulator.terminal.maelstrom_report import Preface, results_document, write_actions
+from simulator.terminal.maelstrom_report import EXIT_CODES, Preface, results_document, write_actions
 from simulator.terminal.page import Page, Tone
 from simulator.terminal.units import percent
 
@@ -38,11 +38,11 @@ def run_hunt(command: "Command") -> int:
         probe = run_test(trial)
         if probe.difference:
             raise ProgramError(f"A hunt needs a deterministic program, but two runs of seed {first} differed. {probe.difference}")
-        if probe.recording.header.start_ns is None:  # the setup failed, which no other seed would change
+        if probe.recording.header.start_ns is None or not probe.recording.header.repeatable:  # no other seed would change that
             replayed = replay(probe, with_trace=False)
             progress.close()
-            command.report(replayed, results_document(replayed, None), None)
-            return 1
+            command.report(replayed, results := results_document(replayed, None), None)
+            return EXIT_CODES[cast(bool | str, results["valid"])]
         found = hunt(trial, range(first, first + count), cast(int | None, options["jobs"]), not options["all_seeds"], progress.step)
     return _report_failure(command, found, found.minimal) if found.minimal else _report_none(command, found)
 

@@ -151,5 +151,6 @@ class LivePage:
             replayed, results = command.check_and_save(test.recorded, folder)
         command.say("")
         command.report(replayed, results, folder)
+        command.save_page(replayed, folder)
         self._tests[number] = replace(test, is_stored=True)
         self._link.channel.send(Stored(number, str(folder)))

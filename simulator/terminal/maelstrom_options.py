@@ -2,7 +2,7 @@
 
 import re
 import secrets
-from argparse import ArgumentParser, ArgumentTypeError
+from argparse import SUPPRESS, ArgumentParser, ArgumentTypeError
 from collections.abc import Mapping
 from math import isfinite
 from typing import cast, get_args
@@ -52,6 +52,7 @@ def add_test(parser: ArgumentParser, defaults: Mapping[str, object]) -> None:
     add("--key-count", type=int, metavar="N", help="keys in use at a time, for transactions and kafka")
     add("--max-txn-length", type=int, default=4, metavar="N", help="(default: %(default)s)")
     add("--max-writes-per-key", type=int, default=16, metavar="N", help="(default: %(default)s)")
+    add("--no-ssh", "--leave-db-running", action="store_true", help=SUPPRESS)  # Jepsen's, without a meaning here
     add = parser.add_argument_group("only in distviz").add_argument
     add("--recovery-time", type=float, default=10.0, metavar="SECONDS", help="the wait before the final reads (default: %(default)g)")
     add("--init-timeout", type=float, default=10.0, metavar="SECONDS", help="the time to answer init (default: %(default)g)")

@@ -55,6 +55,8 @@ def write_test(page: Page, replayed: Replayed, document: Mapping[str, object]) -
         page.item(Tone.WARNING, warning)
     page.section()
     page.prose(Styled((" · " if page.screen.is_terminal else "; ").join(_context(replayed)), "dim"))
+    if "hunt" not in document:
+        write_actions(page, "Added faults", [Fields(action) for action in header.actions])
     if failed:
         _write_evidence(page, failed)
     if checks[0].text("group") == PROTOCOL:
@@ -139,7 +141,8 @@ def _operation(row: Fields) -> str:
         value = cast(Json, row.get(name))
         return "" if value is None else excerpt(value, 70)
 
-    asked = " ".join(filter(None, (row.text("f"), row.text("key") and f"key {row.text('key')}", shown("value"))))
+    asked = " ".join(filter(None, (
+        row.text("key") and f"key {row.text('key')}:", row.text("f"), shown("value") * (row.text("f") != "poll"))))
     outcome = {"ok": shown("result") or "ok", "fail": "failed"}.get(row.text("outcome"), "indeterminate")
     return f"{asked} → {outcome}"
 

@@ -12,6 +12,8 @@ pytestmark = pytest.mark.proof
 OK = "{'src': me, 'dest': message['src'], 'body': {'type': 'init_ok', 'in_reply_to': 1}}"
 FATAL = {
     "not_json": ("print('starting up', flush=True)", "not JSON: starting up."),
+    "almost_json": (f"print({OK}, flush=True)", "double quotes"),
+    "body_not_object": ("send('c0', json.dumps({'type': 'init_ok', 'in_reply_to': 1}))", "as JSON once"),
     "split_json": (f"print(json.dumps({OK}, indent=1), flush=True)", "as one line"),
     "joined_json": (f"print(json.dumps({OK}) * 2, flush=True)", "more than one JSON value"),
     "bad_envelope": ("print(json.dumps({'type': 'init_ok'}), flush=True)", "src and dest"),
@@ -71,7 +73,7 @@ def test_unmodified_program_in_a_deterministic_run(tmp_path):
 @pytest.mark.parametrize(("handler", "words"), [
     ("send(message['src'], {'type': 'echo_ok', 'echo': body['echo']})", "answers no request"),
     ("send(message['src'], {'type': 'echo', 'in_reply_to': body['msg_id']})", "must have the type echo_ok"),
-    ("reply()", "Its field echo must be"),
+    ("reply()", "The field echo is missing"),
     ("send(message['src'], {'type': 'error', 'code': 10, 'in_reply_to': body['msg_id']})", '"code": 10'),
     ("pass", "did not reply to echo within 5 s"),
 ])
@@ -79,6 +81,22 @@ def test_operations_that_never_succeed_are_explained(tmp_path, handler, words):
     found = results(program(tmp_path, f"if kind == 'init': reply()\nelse: {handler}"), deterministic=True)
     assert found["valid"] is False and found["warnings"] == []
     assert found["checks"][0]["check"] == "progress" and words in found["checks"][0]["message"]
+
+
+def test_extension_without_its_flag_and_a_forgotten_done(tmp_path):
+    (check,) = results(program(tmp_path, "reply(); send('distviz', {'type': 'done'})"))["checks"]
+    assert "Add --deterministic" in check["message"]
+    found = results(program(tmp_path, f"{ECHO}\nif kind == 'echo': continue"), deterministic=True, init_timeout_s=1)
+    assert [check["check"] for check in found["checks"]] == ["forgot_done"] and found["repeatable"] is None
+
+
+@pytest.mark.parametrize(("hung", "valid"), [("n1", True), ("n0 n1", False)])
+def test_node_that_stops_replying(tmp_path, hung, valid):
+    handler = f"if me not in {hung!r} or message['time'] < 10**9: reply(**({{'value': 0}} if kind == 'read' else {{}}))"
+    adds_fail = "if kind == 'add' and body['delta']: send(message['src'], {'type': 'error', 'code': 11, 'in_reply_to': body['msg_id']})\nel"
+    found = results(program(tmp_path, adds_fail + handler), workload="g-counter", nodes=("n0", "n1"), deterministic=True, time_limit_s=2)
+    assert found["valid"] is valid and ["may be deadlocked" in text for text in found["warnings"]] == [True]
+    assert valid or found["checks"][0]["message"].startswith("No final read succeeded")
 
 
 def test_field_that_maelstrom_rejects_is_a_warning(tmp_path):
@@ -90,8 +108,8 @@ def test_constant_in_reply_to_is_a_warning_but_a_duplicate_reply_is_not(tmp_path
     constant = "send(message['src'], {'type': kind + '_ok', 'in_reply_to': 1, 'id': message['id']})"
     options = {"workload": "unique-ids", "deterministic": True, "time_limit_s": 12}
     assert ["answers no request" in text for text in results(program(tmp_path, constant), **options)["warnings"]] == [True]
-    twice_then_silent = "for _ in range(2 * (body['msg_id'] < 3)): reply(id=message['id'])"
-    assert results(program(tmp_path, twice_then_silent), **options)["warnings"] == []
+    twice = "for _ in range(2 * (body['msg_id'] != 3)): reply(id=message['id'])"
+    assert results(program(tmp_path, twice), **options | {"rate_per_s": 5})["warnings"] == []
 
 
 @pytest.mark.parametrize(("text", "mode", "words"), [

@@ -95,7 +95,7 @@ def test_hunt_refuses_a_program_that_is_not_deterministic(tmp_path):
 
 @pytest.mark.parametrize("ending", [None, signal.SIGINT, signal.SIGTERM, signal.SIGKILL])
 def test_no_child_process_outlives_the_command(tmp_path, ending):
-    """The node and two children, one of them in a session of its own, hold a FIFO open. It reaches its end only when all are dead."""
+    """The node and three children, two in sessions of their own, hold a FIFO open. It reaches its end only when all are dead."""
     fifo = tmp_path / "alive"
     os.mkfifo(fifo)
     setup = f"""
@@ -103,17 +103,20 @@ def test_no_child_process_outlives_the_command(tmp_path, ending):
     alive = os.open({str(fifo)!r}, os.O_WRONLY)
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.SIG_IGN)
-    for escapes in (False, os.path.isdir('/proc')):
+    for escapes in (False, os.path.isdir('/proc'), os.path.isdir('/proc') and 'without environment'):
         if not os.fork():
             escapes and os.setsid()
             os.write(alive, b'.')
             signal.alarm(120)
+            if escapes == 'without environment':
+                os.set_inheritable(alive, True)
+                os.execve(sys.executable, [sys.executable, '-S', '-c', 'import signal; signal.pause()'], {{}})
             signal.pause()
     """
     words = ["maelstrom", "test", "--bin", program(tmp_path, ECHO, setup), *SHORT, "--no-store", *["--time-limit=100"] * bool(ending)]
     process = processes.start(words, subprocess.DEVNULL, subprocess.DEVNULL)
     with fifo.open("rb", buffering=0) as alive:
-        assert alive.read(1) + alive.read(1) == b".."
+        assert alive.read(1) + alive.read(1) + alive.read(1) == b"..."
         if ending:
             process.send_signal(ending)
         assert process.wait() == {None: 0, signal.SIGINT: 130}.get(ending, -(ending or 0))

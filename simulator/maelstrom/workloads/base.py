@@ -27,6 +27,7 @@ class Call:
     """An operation that a client is about to invoke. `f`, `key` and `value` go into the history.
 
     read_only: after a timeout or an indefinite error it has failed, instead of being indeterminate.
+    detail: for a counterexample, the part of the request that `value` leaves out.
     """
 
     f: str
@@ -34,6 +35,7 @@ class Call:
     value: Json
     steps: Steps
     read_only: bool = False
+    detail: str = ""
 
 
 @dataclass(slots=True)
@@ -52,6 +54,7 @@ class Record:
     outcome: Outcome | None = None
     result: Json = None
     error: int | None = None
+    detail: str = ""
 
 
 @dataclass(frozen=True, slots=True)

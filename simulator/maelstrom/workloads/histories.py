@@ -11,8 +11,8 @@ from simulator.maelstrom.workloads.base import Record
 
 MAX_LISTED = 6
 """The number of operations that a sentence lists."""
-NOUNS = {"key": (N_("key {number}"), N_("Key {number}")), "partition": (N_("partition {number}"), N_("Partition {number}"))}
-"""By placeholder: within a sentence, and at its start."""
+NOUNS = dict.fromkeys(("key", "partition"), (N_("key {number}"), N_("Key {number}")))
+"""By placeholder: within a sentence, and at its start. The kafka workload calls a log's partition a key."""
 
 
 def history_of(records: Sequence[Record]) -> History:
@@ -64,7 +64,8 @@ def with_operations(verdict: Verdict, records: Sequence[Record], notation: Calla
 
 def call_notation(record: Record) -> str:
     """An operation in a form that needs no translation, such as `c1@n0 read → 3`."""
-    argument = "" if record.value is None or record.f == "poll" else f" {excerpt(record.value, 40)}"
+    value = record.detail if record.f == "poll" or record.value is None else excerpt(record.value, 40)
+    argument = "".join(f" {part}" for part in (record.key if record.f == "send" else "", value) if part)
     if record.outcome != "ok":
         result = f" ({record.outcome or 'info'})"
     else:

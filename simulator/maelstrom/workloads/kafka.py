@@ -7,7 +7,7 @@ from typing import TypeAlias, cast
 from simulator.engine.chance import Stream
 from simulator.engine.words import N_
 from simulator.maelstrom.config import Config
-from simulator.maelstrom.values import Body, Json
+from simulator.maelstrom.values import Body, Json, excerpt
 from simulator.maelstrom.workloads import INVARIANTS
 from simulator.maelstrom.workloads.base import Call, Checked, MalformedReplyError, Record, Steps, Workload
 from simulator.maelstrom.workloads.kafka_checker import check_log
@@ -54,7 +54,7 @@ class Kafka(Workload):
             keys = list(dict.fromkeys([*(() if self.random.below(3) else self._unread), str(self._pool.key())]))
             return Call("assign", None, [*keys], self._assign(client, keys, crashed), read_only=True)
         if self.random.below(2):
-            return Call("poll", None, [["poll"]], self._poll(client))
+            return Call("poll", None, [["poll"]], self._poll(client), detail=excerpt({**self._positions[client]}, 40))
         number, message = self._pool.write()
         self._sends[str(number)] += 1
         return Call("send", str(number), message, _send(str(number), message))

@@ -56,14 +56,19 @@ class GSet(Workload):
         latencies_ms = [timeline.stable_latency_ms for timeline in timelines.values() if timeline.stable]
         lost = [element for element, timeline in timelines.items() if timeline.lost]
         missing = _missing_from_final_reads(analysis, history)
-        for element in lost:
+        finals = [record.outcome for record in history if record.final]
+        is_unfinished = bool(finals) and "ok" not in finals
+        for element in () if is_unfinished else lost:  # a read during the load may rightly miss a recent element
             missing.setdefault(element, cast(Operation, timelines[element].last_absent))
         figures: dict[str, Json] = {
             "attempted": len(timelines), "stable": len(latencies_ms), "lost": len(lost),
             "never_read": len(timelines) - len(latencies_ms) - len(lost), "stale": sum(latency_ms > 0 for latency_ms in latencies_ms),
             "missing": len(missing), "missing_examples": [*sorted(missing)[:MAX_EXAMPLES]],
             "reads_with_duplicates": analysis.reads_with_duplicates, "stable_latency_ms": quantiles(latencies_ms)}
-        return Checked([_verdict(analysis, missing, history)], {MODEL: N_("No lost elements")}, figures)
+        verdict = _verdict(analysis, missing, history)
+        if is_unfinished and verdict.verdict != NO:
+            verdict = Verdict(MODEL, UNKNOWN, N_("Undecided: no final read succeeded."))
+        return Checked([verdict], {MODEL: N_("No lost elements")}, figures)
 
     def _read(self) -> Steps:
         elements = items((yield {"type": "read"}), self.read_field, N_("a list"))

@@ -9,7 +9,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import cast
 
-from django.core.management.base import CommandError
+from django.core.management.base import CommandError, CommandParser
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import S
@@ -45,6 +45,13 @@ class Command(TerminalCommand):
 
     help = "Test your own program, in any language, with Maelstrom's workloads."
     preface = Preface(lambda _page: None, {})
+
+    def create_parser(self, prog_name: str, subcommand: str, **keywords: object) -> CommandParser:
+        """A parser that says how to pass a flag to the program."""
+        parser = super().create_parser(prog_name, subcommand, **keywords)
+        fail, hint = parser.error, " (put -- before arguments that are for the program)"
+        parser.error = lambda message: fail(message + hint * message.startswith("unrecognized arguments"))
+        return parser
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         """See --help."""
@@ -106,6 +113,7 @@ class Command(TerminalCommand):
         self.report(replayed, results, folder)
         if self.options["open"]:
             self.live.finish(replayed, folder)
+        self.save_page(replayed, folder)
         return EXIT_CODES[cast(bool | str, results["valid"])]
 
     def new_folder(self, trial: Trial) -> Path | None:
@@ -123,13 +131,20 @@ class Command(TerminalCommand):
         replayed = replay(recorded, with_trace=bool(folder or self.options["open"]))
         results = results_document(replayed, folder) | dict(self.preface.fields)
         if folder:
-            self.progress.step("Saving")
             store.save(folder, replayed, results)
-            try:
-                (folder / store.PAGE).write_text(replayed.html(), encoding="utf-8")
-            except DistvizError as error:
-                self.say(f"{store.PAGE} was not written: {error}")
         return replayed, results
+
+    def save_page(self, replayed: Replayed, folder: Path | None) -> None:
+        """Write the HTML file. That takes a few seconds, so it comes after the report."""
+        if folder is None:
+            return
+        self.stdout.flush()
+        try:
+            with self.start() as progress:
+                progress.step(f"Writing {store.PAGE}")
+                (folder / store.PAGE).write_text(replayed.html(), encoding="utf-8")
+        except DistvizError as error:
+            self.say(f"{store.PAGE} was not written: {error}")
 
     def report(self, replayed: Replayed, results: Mapping[str, object], folder: Path | None) -> None:
         """Print the results."""
