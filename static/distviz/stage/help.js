@@ -26,7 +26,7 @@ export function Help({ desk, acting }) {
         <h3>${t("Mouse and touch")}</h3>
         <ul class="help-hands">
           ${words.hands.slice(0, desk.readOnly ? 1 : undefined).map((sentence) => html`<li key=${sentence}>${sentence}</li>`)}
-          ${!desk.readOnly && html`<li>${desk.local?.help() ?? t("Each action creates a branch. The original run is kept, and Undo takes you back to it.")}</li>`}
+          ${!desk.readOnly && (desk.local || !desk.lanes.peek()[0].run.recorded) && html`<li>${desk.local?.help() ?? t("Each action creates a branch. The original run is kept, and Undo takes you back to it.")}</li>`}
         </ul></section>
       <section><h3>${t("Keys")}</h3>
         <dl class="help-keys">${keys.filter(({ keys: names }) => names[0]).map((command) => html`<div key=${command.key}>
