@@ -11,7 +11,7 @@ SHARES = 40
 PERIODS = (4, 8, 20, SHARES)
 """The possible numbers of commits between runs of a proof's case. Each divides SHARES."""
 
-ALLOWANCE_S = 1.0
+ALLOWANCE_S = 0.85
 """A proof gets the shortest period at which its cost per commit is at most this."""
 
 
