@@ -1,11 +1,15 @@
 """Compares a stable latency with its target, allowing for the lag of a real-time host."""
 
+from collections.abc import Iterator, Mapping
 from math import ceil
 
 from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.config import Config
 from simulator.maelstrom.outputs import Lag
+from simulator.maelstrom.values import Json
+
+NOTICEABLE_MS, NOTICEABLE_SHARE = 100, 0.2
 
 
 def latency_verdict(key: str, value_ms: float | None, limit_ms: float, config: Config, lag: Lag | None, is_maximum: bool) -> Verdict:
@@ -21,6 +25,15 @@ def latency_verdict(key: str, value_ms: float | None, limit_ms: float, config: C
     sentence = N_("No verdict: {value} ms is within {lag} ms of the target of {limit} ms, and the host's own lag could account for that. "
                   "Close other programs and run again.")
     return Verdict(key, UNKNOWN, sentence, values | {"lag": ceil(added_ms if value_ms >= limit_ms else hidden_ms)})
+
+
+def lag_warning(quantiles_ms: Mapping[str, float], config: Config, lag: Lag | None) -> Iterator[Json]:
+    """A sentence, if the lag matters for the stable latencies, whether or not they have a target."""
+    value_ms = quantiles_ms.get("1", 0)
+    added_ms = min(value_ms, lag_bounds_ms(value_ms, config, lag, True)[0])
+    if added_ms > max(NOTICEABLE_MS, NOTICEABLE_SHARE * value_ms):
+        sentence = N_("The host's lag may account for up to {lag} ms of the maximum stable latency of {value} ms.")
+        yield {"template": sentence, "values": {"lag": ceil(added_ms), "value": f"{value_ms:g}"}}
 
 
 def lag_bounds_ms(value_ms: float, config: Config, lag: Lag | None, is_maximum: bool) -> tuple[float, float]:

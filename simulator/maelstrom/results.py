@@ -10,7 +10,7 @@ from simulator.engine.words import N_
 from simulator.judges.consistency.verdict import NO, UNKNOWN, YES, Verdict
 from simulator.maelstrom.client import TIMEOUT, Cause, ClientLog
 from simulator.maelstrom.config import Config
-from simulator.maelstrom.latency_targets import latency_verdict
+from simulator.maelstrom.latency_targets import lag_warning, latency_verdict
 from simulator.maelstrom.outputs import Problem, Provenance
 from simulator.maelstrom.problems import EXPLAINED, LIMITS, SENTENCES
 from simulator.maelstrom.values import Body, Json
@@ -75,6 +75,7 @@ def results_of(facts: Facts) -> Results:
     checks = [Check(WORKLOAD, checked.titles[verdict.model], verdict) for verdict in checked.verdicts]
     checks = [progress, *checks] if progress.verdict.verdict != YES else [*checks, progress]  # it is the cause of the others
     figures |= checked.figures
+    figures["warnings"] = [*cast(list[Json], figures["warnings"]), *lag_warning(_quantiles(figures), facts.config, facts.provenance.lag)]
     return Results([*checks, *_availability(facts), *_targets(facts, figures)], figures)
 
 
@@ -170,6 +171,10 @@ def _availability(facts: Facts) -> Iterator[Check]:
     yield Check(AVAILABILITY, N_("Availability"), verdict)
 
 
+def _quantiles(figures: Body) -> dict[str, float]:
+    return cast(dict[str, float], figures.get("stable_latency_ms") or {})
+
+
 def _targets(facts: Facts, figures: Body) -> Iterator[Check]:
     config, targets = facts.config, facts.config.targets
     if targets.msgs_per_op is not None and facts.log.history:
@@ -179,7 +184,7 @@ def _targets(facts: Facts, figures: Body) -> Iterator[Check]:
                     else N_("{value} messages per operation is not below the target of {limit}."))
         values = {"value": f"{value:.2f}", "limit": f"{targets.msgs_per_op:g}"}
         yield Check(TARGETS, N_("Messages per operation"), Verdict("msgs_per_op", YES if is_met else NO, sentence, values))
-    quantiles = cast(dict[str, float], figures.get("stable_latency_ms") or {})
+    quantiles = _quantiles(figures)
     for key, title, quantile, limit in (("median_latency", N_("Median stable latency"), "0.5", targets.median_latency_ms),
                                         ("max_latency", N_("Maximum stable latency"), "1", targets.max_latency_ms)):
         if limit is not None:

@@ -4,7 +4,7 @@ import pytest
 
 from simulator.engine.clock import MS, S
 from simulator.maelstrom.config import Config
-from simulator.maelstrom.latency_targets import latency_verdict
+from simulator.maelstrom.latency_targets import lag_warning, latency_verdict
 from simulator.maelstrom.outputs import Lag
 from simulator.programs import real_time
 from simulator.programs.lag import LagMeter
@@ -25,6 +25,10 @@ SMALL, LARGE = Lag(0.3, 1.0, 4.0), Lag(5.0, 20.0, 90.0)
 ])
 def test_target_of_600_ms(value_ms, lag, is_maximum, verdict):
     assert latency_verdict("latency", value_ms, 600, CONFIG, lag, is_maximum).verdict == verdict
+
+
+def test_large_lag_is_a_warning_without_a_target():
+    assert [len([*lag_warning({"1": 640}, CONFIG, lag)]) for lag in (None, SMALL, LARGE)] == [0, 0, 1]
 
 
 def test_meter():

@@ -10,7 +10,7 @@ from simulator.judges.consistency.verdict import NO, UNKNOWN
 from simulator.judges.transactions.anomaly import MODELS as LEVELS
 from simulator.judges.transactions.anomaly import VIOLATED_LEVELS
 from simulator.judges.transactions.judging import STEPS, judge
-from simulator.maelstrom.results import WORKLOAD
+from simulator.maelstrom.results import PROTOCOL, WORKLOAD
 from simulator.maelstrom.workloads.base import Record
 from simulator.maelstrom.workloads.histories import history_of
 from simulator.maelstrom.workloads.transactions import STEPS_PER_TRANSACTION
@@ -70,7 +70,8 @@ def program_flags(workload: str, summary: Mapping[str, object], operations: Oper
 
 def _row(check: Row) -> Row:
     rest = {name: value for name, value in check.items() if name not in ("template", "values")}
-    return rest | {"title": Phrase(str(check["title"])), "sentence": restored(check)}
+    model = PROTOCOL if check["group"] == PROTOCOL else check["model"]  # the API's list of models does not name each kind of error
+    return rest | {"model": model, "title": Phrase(str(check["title"])), "sentence": restored(check)}
 
 
 def _isolation(levels: Sequence[Row], operations: Operations) -> list[Row]:

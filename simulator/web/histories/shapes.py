@@ -8,6 +8,8 @@ MODELS = ("linearizable", "sequential", "causal", "read_your_writes", "monotonic
 
 LEVELS = ("strict-serializable", "serializable", "snapshot-isolation", "repeatable-read", "read-committed", "read-uncommitted")
 PROMISES = ("exactly_once", "at_least_once", "at_most_once", "in_order", "one_log")
+PROGRAM_CHECKS = ("protocol", "echo", "unique_ids", "set_full", "counter", "txn_replies", "progress", "availability", "msgs_per_op",
+                  "median_latency", "max_latency")
 OBJECTS = ("register", "text", "lock", "set", "counter", "queue", "unordered-queue", "log")
 INITIAL = N_("The initial value. If omitted, it is null, unless the history is consistent with exactly one other initial value.")
 OBJECT = N_("The data type that the operations act on. If omitted, it is inferred from the operation names.")
@@ -42,7 +44,8 @@ class VariantsShape(s.Serializer):
 class VerdictShape(s.Serializer):
     """The verdict for one model."""
 
-    model = s.CharField(help_text=N_("A consistency model, isolation level or delivery guarantee, or a check of a program's test."))
+    model = s.ChoiceField(choices=(*MODELS, *LEVELS, *PROMISES, *PROGRAM_CHECKS), help_text=N_(
+        "A consistency model, isolation level or delivery guarantee, or a check of a program's test."))
     group = s.CharField(required=False, help_text=N_("For a recorded program: protocol, workload, progress, availability or targets."))
     title = s.CharField()
     verdict = s.ChoiceField(choices=ANSWERS)
