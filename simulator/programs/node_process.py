@@ -69,7 +69,7 @@ class NodeProcess:
             outputs += self.log.feed(chunk, now_ns)
         return outputs
 
-    def check(self, now_ns: int, with_memory: bool = True) -> list[Output]:
+    def check(self, now_ns: int) -> list[Output]:
         """If the process has exited or passed a limit, its last log lines and that problem."""
         if self.stdout in self.closed_pipes:
             with suppress(subprocess.TimeoutExpired):
@@ -80,7 +80,7 @@ class NodeProcess:
             return [*outputs, self._exit_problem(status)]
         if len(self.unsent) > MAX_UNREAD_MB * 1_000_000:
             return [problem("input_limit", node=self.node, most=MAX_UNREAD_MB)]
-        if with_memory and resident_bytes(self._process.pid) > self._command.memory_mb * 2**20:
+        if resident_bytes(self._process.pid) > self._command.memory_mb * 2**20:
             return [problem("memory_limit", node=self.node, most=self._command.memory_mb)]
         return []
 
