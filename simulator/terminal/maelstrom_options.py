@@ -11,7 +11,6 @@ from pydantic import ValidationError
 
 from simulator.maelstrom.config import FAULTS, MAX_CLIENTS, MAX_NODES, WORKLOADS, Config, Distribution, Topology
 from simulator.programs.command import DEFAULT_MEMORY_MB, Command, ProgramError, find_command
-from simulator.scenarios.document import MAX_SEED
 from simulator.scenarios.spelling import did_you_mean
 
 MAX_OPERATIONS = 200_000
@@ -76,6 +75,8 @@ def mistyped_flags(options: Mapping[str, object]) -> list[str]:
 
 def seed_of(options: Mapping[str, object]) -> int:
     """The value of --seed, or a random seed."""
+    from simulator.scenarios.document import MAX_SEED  # it loads the systems, which --help does not need
+
     seed = options["seed"]
     if isinstance(seed, int) and not 0 <= seed <= MAX_SEED - 10**6:
         raise ProgramError(f"--seed must be from 0 to {MAX_SEED - 10**6:,}.")

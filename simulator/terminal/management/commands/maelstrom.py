@@ -1,5 +1,7 @@
 """`maelstrom`: tests the user's own program with Maelstrom's protocol, workloads and flags."""
 
+from __future__ import annotations
+
 import json
 import shlex
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
@@ -7,30 +9,28 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
-from typing import cast
+from typing import TYPE_CHECKING, cast
 
 from django.core.management.base import CommandError, CommandParser
 
 from simulator.engine.action import Action, ActionRefused
 from simulator.engine.clock import S
-from simulator.programs import store
 from simulator.programs.command import ProgramError
 from simulator.programs.host import Logging
-from simulator.programs.recorded_run import RecordedRun
-from simulator.programs.replay import Replayed, replay
-from simulator.programs.runner import Trial, run_test, same_faults
 from simulator.python_api.errors import DistvizError
 from simulator.runs import Mistake
 from simulator.scenarios.exercises.starter_kit import BUILD, LANGUAGES, PROGRAM, write_kit
 from simulator.terminal import maelstrom_options as flags
 from simulator.terminal.browser import show
 from simulator.terminal.command import TerminalCommand
-from simulator.terminal.maelstrom_live import LivePage
-from simulator.terminal.maelstrom_report import EXIT_CODES, Preface, results_document, write_test
 from simulator.terminal.page import Page
 from simulator.terminal.process import command_line
 from simulator.terminal.progress import Progress
-from simulator.terminal.run_report import write_ending
+
+if TYPE_CHECKING:  # these load the systems, which --help does not need, so the methods import them
+    from simulator.programs.recorded_run import RecordedRun
+    from simulator.programs.replay import Replayed
+    from simulator.programs.runner import Trial
 
 NO_VERDICT = 2
 EPILOG = """exit codes:
@@ -44,7 +44,6 @@ class Command(TerminalCommand):
     """Runs programs. No other command does."""
 
     help = "Test your own program, in any language, with Maelstrom's workloads."
-    preface = Preface(lambda _page: None, {})
 
     def create_parser(self, prog_name: str, subcommand: str, **keywords: object) -> CommandParser:
         """A parser that says how to pass a flag to the program."""
@@ -86,7 +85,10 @@ class Command(TerminalCommand):
 
     def handle(self, *args: object, **options: object) -> None:
         """Run the subcommand, and exit with its verdict."""
-        self.live = LivePage(self)
+        from simulator.terminal.maelstrom_live import LivePage
+        from simulator.terminal.maelstrom_report import Preface
+
+        self.live, self.preface = LivePage(self), Preface(lambda _page: None, {})
         try:
             with closing(self.live):
                 code = getattr(self, f"_{options['verb']}")()
@@ -103,6 +105,9 @@ class Command(TerminalCommand):
 
     def run_and_report(self, trial: Trial) -> int:
         """Run one test, save and print its results, and return the exit code."""
+        from simulator.programs.runner import run_test
+        from simulator.terminal.maelstrom_report import EXIT_CODES
+
         folder = self.new_folder(trial)
         trial = replace(trial, logging=self.logging(folder))
         if self.options["open"]:
@@ -118,15 +123,23 @@ class Command(TerminalCommand):
 
     def new_folder(self, trial: Trial) -> Path | None:
         """The folder for a test's results, unless none is wanted."""
+        from simulator.programs import store
+
         return None if self.options["no_store"] else store.new_folder(Path(str(self.options["store"])), trial.config.workload)
 
     def logging(self, folder: Path | None) -> Logging:
         """What the --log options ask for."""
+        from simulator.programs import store
+
         switches = (bool(self.options[name]) for name in ("log_stderr", "log_net_send", "log_net_recv"))
         return Logging(folder and folder / store.LOGS, self.say, *switches)
 
     def check_and_save(self, recorded: RecordedRun, folder: Path | None) -> tuple[Replayed, dict[str, object]]:
         """The replay and its results, which are also written into `folder`."""
+        from simulator.programs import store
+        from simulator.programs.replay import replay
+        from simulator.terminal.maelstrom_report import results_document
+
         self.progress.step("Checking")
         replayed = replay(recorded, with_trace=bool(folder or self.options["open"]))
         results = results_document(replayed, folder) | dict(self.preface.fields)
@@ -136,6 +149,8 @@ class Command(TerminalCommand):
 
     def save_page(self, replayed: Replayed, folder: Path | None) -> None:
         """Write the HTML file. That takes a few seconds, so it comes after the report."""
+        from simulator.programs import store
+
         if folder is None:
             return
         self.stdout.flush()
@@ -148,6 +163,9 @@ class Command(TerminalCommand):
 
     def report(self, replayed: Replayed, results: Mapping[str, object], folder: Path | None) -> None:
         """Print the results."""
+        from simulator.terminal.maelstrom_report import write_test
+        from simulator.terminal.run_report import write_ending
+
         if self.options["json"]:
             self.stdout.write(json.dumps(results, ensure_ascii=not self.screen.can_show("…“")))
             return
@@ -159,6 +177,8 @@ class Command(TerminalCommand):
 
     def next_steps(self, replayed: Replayed, folder: Path | None) -> Iterator[tuple[str, str]]:
         """Commands to type next, each with its purpose."""
+        from simulator.programs import store
+
         header = replayed.recorded.recording.header
         if folder is None or header.start_ns is None:
             return
@@ -169,6 +189,8 @@ class Command(TerminalCommand):
         yield exact if header.repeatable else "Run again with the same faults; the timing will differ:", command_line(again)
 
     def _test(self) -> int:
+        from simulator.programs.runner import Trial
+
         options = self.options
         count = cast(int, options["test_count"])
         if not 1 <= count <= 10**6:
@@ -186,9 +208,15 @@ class Command(TerminalCommand):
         return run_hunt(self)
 
     def _again(self) -> int:
+        from simulator.programs import store
+        from simulator.programs.runner import same_faults
+
         return self.run_and_report(same_faults(store.load(self._saved_run()), flags.command_of(self.options)))
 
     def _serve(self) -> int:
+        from simulator.programs import store
+        from simulator.programs.replay import replay
+
         recorded = store.load(self._saved_run())
         show(self, lambda: replay(recorded, with_trace=True).html(), recorded.recording.header.config.workload)
         return 0
@@ -207,6 +235,8 @@ class Command(TerminalCommand):
         return 0
 
     def _saved_run(self) -> Path:
+        from simulator.programs import store
+
         return Path(str(self.options["run"] or Path(str(self.options["store"])) / store.LATEST))
 
 
